@@ -10,13 +10,12 @@ export { describeTcb, isAtLeast, knownWeakness, type Product, productOf } from "
 export {
   type Claims,
   parseQuote,
-  Quote,
-  QuoteFormat,
   type QuoteVerifier,
   quoteOfAnswer,
   type SnpClaims,
   type VirtualClaims,
 } from "./policy/quote.js";
+export { Quote, QuoteFormat } from "./policy/quote-schemas.js";
 export { missingRemedies, processorOfRemedy, remediesOf } from "./policy/remedies.js";
 export { type Allowance, allowancesOf, POLICY_TABLES, readPolicy, remedyRow, tableRow } from "./policy/tables.js";
 export { VIRTUAL_MEASUREMENT, verifyVirtualQuote, virtualQuote } from "./policy/virtual.js";

@@ -9,13 +9,12 @@ export { describeTcb, isAtLeast, knownWeakness, type Product, productOf } from "
 export {
   type Claims,
   parseQuote,
-  Quote,
-  QuoteFormat,
   type QuoteVerifier,
   quoteOfAnswer,
   type SnpClaims,
   type VirtualClaims,
 } from "./policy/quote.js";
+export { Quote, QuoteFormat } from "./policy/quote-schemas.js";
 export { missingRemedies, processorOfRemedy, remediesOf } from "./policy/remedies.js";
 export {
   type Allowance,

@@ -1,3 +1,4 @@
 /** What only sibling packages need. It is promised to nobody. */
 export { LATE_MS, LagWatch, type LateNode, lagText } from "./api/lag-watch.js";
 export { type Soundness, soundnessOf } from "./api/soundness.js";
+export * as shape from "./api/stored-shapes.js";

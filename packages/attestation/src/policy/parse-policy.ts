@@ -3,7 +3,7 @@ import { safeText } from "@sealane/wire";
 import { z } from "zod";
 import { AttestationError } from "../errors.js";
 import type { Policy } from "./check.js";
-import { QuoteFormat } from "./quote.js";
+import { QuoteFormat } from "./quote-schemas.js";
 import { processorOfRemedy } from "./remedies.js";
 import { allowancesOf, remedyRow, tableRow } from "./tables.js";
 import { VIRTUAL_MEASUREMENT } from "./virtual.js";

@@ -1,48 +1,19 @@
 /** A quote is a report with the certificates that vouch for it. Its claims are what it proves. */
 import { fieldsOf, fromBase64 } from "@sealane/wire";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { AttestationError } from "../errors.js";
 import type { Product } from "./products.js";
+import { ENDORSEMENTS_CHARACTERS_MAX, NO_UVM, QUOTE_CHARACTERS_MAX, QUOTE_FORMATS, TCB_TEXT } from "./quote-limits.js";
+import type { Quote, QuoteFormat } from "./quote-schemas.js";
 
-/** A report has 1,580 characters in base64. */
-const QUOTE_CHARACTERS_MAX = 2048;
-/** AMD's three certificates have about 8,700 characters as base64 of PEM. */
-const ENDORSEMENTS_CHARACTERS_MAX = 16_384;
+export type { Quote, QuoteFormat };
 
-const NO_UVM =
-  "The quote has UVM endorsements, which Sealane does not check. Leave them out, and allow the measurement itself.";
-
-export type QuoteFormat = "AMD_SEV_SNP_v1" | "Insecure_Virtual";
-export const QuoteFormat: z.ZodType<QuoteFormat> = z.enum(["AMD_SEV_SNP_v1", "Insecure_Virtual"]);
-
-/** CCF's `quote_info`, as JSON. */
-export interface Quote {
-  readonly format: QuoteFormat;
-  /** The report in base64. */
-  readonly quote: string;
-  /** Base64 of the PEM of VCEK, ASK and ARK, in this order. It is empty in a virtual quote. */
-  readonly endorsements: string;
-  /** The TCB that the certificates are for, in hex. */
-  readonly endorsed_tcb?: string;
-}
-
-/** Checks the shape and the lengths of a quote. It says nothing about its truth. */
-export const Quote: z.ZodType<Quote> = z.strictObject(
-  {
-    format: QuoteFormat,
-    quote: z.string().max(QUOTE_CHARACTERS_MAX),
-    endorsements: z.string().max(ENDORSEMENTS_CHARACTERS_MAX),
-    endorsed_tcb: z
-      .string()
-      .regex(/^[0-9a-f]{16}$/)
-      .exactOptional(),
-  },
-  { error: (issue) => (namesUvm(issue) ? NO_UVM : undefined) },
-);
-
-function namesUvm(issue: z.core.$ZodIssue | z.core.$ZodRawIssue): boolean {
-  return issue.code === "unrecognized_keys" && issue.keys.includes("uvm_endorsements");
-}
+const Fields = shape.object({
+  format: shape.oneOf(...QUOTE_FORMATS),
+  quote: shape.text(QUOTE_CHARACTERS_MAX),
+  endorsements: shape.text(ENDORSEMENTS_CHARACTERS_MAX),
+  endorsed_tcb: shape.optional(shape.text(16, (text) => TCB_TEXT.test(text))),
+});
 
 /** What a processor has signed. All bytes are in hex. */
 export interface SnpClaims {
@@ -104,12 +75,14 @@ export type QuoteVerifier = (quote: Quote, atMs: number) => Claims;
  * @throws {AttestationError} `malformed`, `uvm-endorsements`.
  */
 export function parseQuote(json: unknown): Quote {
-  const { data, error } = Quote.safeParse(json);
-  if (error === undefined) return data;
-  if (error.issues.some(namesUvm)) throw new AttestationError("uvm-endorsements", NO_UVM);
-  const field = error.issues[0]?.path[0];
-  const fault = field === undefined ? "is not an object with only the known fields" : `has no valid "${String(field)}"`;
-  throw new AttestationError("malformed", `The quote ${fault}.`, { cause: error });
+  if (Object.hasOwn(fieldsOf(json), "uvm_endorsements")) throw new AttestationError("uvm-endorsements", NO_UVM);
+  try {
+    return Fields(json);
+  } catch (cause) {
+    const field = cause instanceof shape.Misfit ? cause.path[0] : undefined;
+    const fault = field === undefined ? "is not an object with only the known fields" : `has no valid "${field}"`;
+    throw new AttestationError("malformed", `The quote ${fault}.`, { cause });
+  }
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Keeps a policy in CCF's tables, with one row for each allowed value. */
 import { fromUtf8, utf8 } from "@sealane/wire";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { AttestationError } from "../errors.js";
 import type { Policy } from "./check.js";
 import { levelsOf, PRODUCTS, productOf, tcbOf } from "./products.js";
@@ -118,14 +118,14 @@ export function readPolicy(
   };
 }
 
-const Fields = z.record(z.string(), z.unknown());
-const Level = z.int().min(0).max(255);
+const Fields = shape.byName(shape.anyText, shape.json);
+const Level = shape.integer(0, 255);
 
 /** The levels count, as in CCF. Its rows need not have `hexstring`. */
 function decodeTcb(cpuid: string, value: Uint8Array): [string, string] {
   const product = productOf(cpuid);
-  const fields = Fields.parse(JSON.parse(fromUtf8(value)));
-  return [cpuid, tcbOf(product, new Map(PRODUCTS[product].tcb.map(([part]) => [part, Level.parse(fields[part])])))];
+  const fields = Fields(JSON.parse(fromUtf8(value)));
+  return [cpuid, tcbOf(product, new Map(PRODUCTS[product].tcb.map(([part]) => [part, Level(fields[part])])))];
 }
 
 function checkHex(what: string, value: string, digits: number): void {

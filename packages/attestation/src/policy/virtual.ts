@@ -3,7 +3,7 @@
  * mistake. Nobody signs them, so they stop no attacker.
  */
 import { base64, fromBase64, fromHex, fromUtf8, hex, utf8 } from "@sealane/wire";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { AttestationError } from "../errors.js";
 import { bytesOf, parseQuote, type Quote, type QuoteVerifier } from "./quote.js";
 
@@ -11,10 +11,10 @@ import { bytesOf, parseQuote, type Quote, type QuoteVerifier } from "./quote.js"
 export const VIRTUAL_MEASUREMENT = "Insecure hard-coded virtual measurement v1";
 
 const DIGEST = /^[0-9a-f]{64}$/;
-const VirtualReport = z.strictObject({
-  host_data: z.string().regex(DIGEST),
-  measurement: z.literal(VIRTUAL_MEASUREMENT),
-  report_data: z.string().regex(/^[\w+/]{43}=$/),
+const VirtualReport = shape.object({
+  host_data: shape.sha256,
+  measurement: shape.oneOf(VIRTUAL_MEASUREMENT),
+  report_data: shape.text(44, (text) => /^[\w+/]{43}=$/.test(text)),
 });
 
 /**
@@ -42,7 +42,7 @@ export const verifyVirtualQuote: QuoteVerifier = (given) => {
   }
   const bytes = bytesOf(quote, "quote");
   try {
-    const report = VirtualReport.parse(JSON.parse(fromUtf8(bytes)));
+    const report = VirtualReport(JSON.parse(fromUtf8(bytes)));
     const reportData = hex(fromBase64(report.report_data));
     return { format, measurement: report.measurement, hostData: report.host_data, reportData };
   } catch (cause) {

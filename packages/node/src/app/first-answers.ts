@@ -7,7 +7,7 @@
 import { type Transaction, u64, utf8Text } from "@sealane/kv";
 import { formatTxId, hex, parseTxId, type TxId, utf8 } from "@sealane/wire";
 import { exactNumber, parseJsonNumbers } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { malformed } from "../base/errors.js";
 import { answerText } from "../base/request.js";
 import { jsonTable, SINGLE } from "../base/tables.js";
@@ -25,9 +25,9 @@ const OVERHEAD_BYTES = 512;
 /** Each write forgets at most this many answers that are too old. */
 const FORGOTTEN_MAX = 8;
 
-const Answer = z.object({ request: z.string(), endMs: z.number(), reply: z.string() });
-const QueuedAnswer = z.object({ id: z.string(), endMs: z.number(), bytes: z.number() });
-const Queue = z.object({ first: z.number(), next: z.number(), bytes: z.number() });
+const Answer = shape.knownFields({ request: shape.anyText, endMs: shape.number, reply: shape.anyText });
+const QueuedAnswer = shape.knownFields({ id: shape.anyText, endMs: shape.number, bytes: shape.number });
+const Queue = shape.knownFields({ first: shape.number, next: shape.number, bytes: shape.number });
 /** By the hash of caller and key. */
 const answers = jsonTable("sealane.answers", utf8Text, Answer);
 /** The ids of the answers, numbered in the order in which they came. */
@@ -118,7 +118,12 @@ export function rememberAnswer(
   tx.map(queue).put(SINGLE, { first, next: known.next + 1, bytes: left });
 }
 
-function forgetOld(tx: Transaction, { first, next, bytes }: z.infer<typeof Queue>, endedMs: number, bytesMax: number) {
+function forgetOld(
+  tx: Transaction,
+  { first, next, bytes }: shape.TypeOf<typeof Queue>,
+  endedMs: number,
+  bytesMax: number,
+) {
   for (let forgotten = 0; first < next; forgotten += 1) {
     const oldest = tx.map(queued).get(first);
     const isTooOld = oldest !== undefined && endedMs >= oldest.endMs && forgotten < FORGOTTEN_MAX;

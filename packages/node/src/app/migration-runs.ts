@@ -6,24 +6,24 @@ import { integer, type Reader, type Transaction } from "@sealane/kv";
 import { STATEMENT_TABLE } from "@sealane/ledger/append";
 import { isStatementCaller, type WriteSet } from "@sealane/wire";
 import { migrationCaller, migrationOf } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { callerOfEntry, jsonTable, SINGLE } from "../base/tables.js";
 import { lastMigratedAt, migrationProgress } from "./migrations.js";
 
-const Run = z.object({
+const Run = shape.knownFields({
   /** The seqno of its first entry. */
-  first: z.int(),
+  first: shape.anyInteger,
   /** The time of that entry, in ms since 1970. */
-  time: z.number(),
+  time: shape.number,
   /** The last entry of the migration before it, or 0. */
-  previous: z.int(),
+  previous: shape.anyInteger,
   /** The maps that it has begun, or in which it has replaced or removed a key. */
-  begun: z.array(z.string()),
-  rewritten: z.array(z.string()),
+  begun: shape.anyList(shape.anyText),
+  rewritten: shape.anyList(shape.anyText),
   /** Whether an entry before it has a caller that is not a migration. */
-  followsCaller: z.boolean(),
+  followsCaller: shape.boolean,
 });
-export type MigrationRun = z.infer<typeof Run>;
+export type MigrationRun = shape.TypeOf<typeof Run>;
 
 /** By the migration's index in the list. */
 export const migrationRuns = jsonTable("sealane.migrations.runs", integer, Run);

@@ -8,7 +8,7 @@
 
 import { type MapHandle, type Reader, type Transaction, u64 } from "@sealane/kv";
 import { base64, equalBytes, fromBase64, hex, type WriteSet } from "@sealane/wire";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { jsonTable, SINGLE } from "../base/tables.js";
 import { atOnce } from "./at-once.js";
 import type { Random } from "./random.js";
@@ -142,13 +142,13 @@ export function checkMigrations(migrations: readonly Migration[]): void {
   }
 }
 
-const Progress = z.strictObject({
+const Progress = shape.object({
   /** The names of the migrations that are complete, in their order. */
-  done: z.array(z.string()),
+  done: shape.anyList(shape.anyText),
   /** The migration that is under way, and the last key (base64) that it has changed. */
-  current: z.strictObject({ name: z.string(), after: z.base64() }).optional(),
+  current: shape.optional(shape.object({ name: shape.anyText, after: shape.base64 })),
 });
-type Progress = z.infer<typeof Progress>;
+type Progress = shape.TypeOf<typeof Progress>;
 /** What the data has been through. It has one value, and is private. */
 const progress = jsonTable("sealane.migrations", u64, Progress);
 

@@ -10,7 +10,7 @@ import {
   KEY_RULE,
   type RecordAnswer,
 } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { conflict, malformed, RequestError } from "../base/errors.js";
 import { isDescending, numberIn } from "../base/query.js";
 import { nameOf } from "../base/routing.js";
@@ -101,7 +101,7 @@ const app = defineApp({
     "PUT /records/:key": write({
       allow: everyone,
       // The body is valid JSON already. A stricter schema would take longer than all other work.
-      body: z.strictObject({ value: z.unknown() }),
+      body: bodyWith("value", shape.json, {}),
       numbers: "exact",
       conditional: true,
       handler(tx, { params, query, body, conditions }) {
@@ -135,7 +135,11 @@ const app = defineApp({
     "POST /records": write({
       allow: everyone,
       // Each item is [key, value]. A schema for the items would take longer than `pairOf`.
-      body: z.strictObject({ records: z.array(z.unknown()).max(BATCH_RECORDS_MAX) }),
+      body: bodyWith("records", shape.list(shape.json, BATCH_RECORDS_MAX), {
+        maxItems: BATCH_RECORDS_MAX,
+        type: "array",
+        items: {},
+      }),
       numbers: "exact",
       handler(tx, { query, body }) {
         const condition = conditionOf(query.if);
@@ -242,4 +246,12 @@ function storedKey(text: string): string {
 function recordKey(text: string): string {
   if (isRecordKey(text)) return text;
   throw malformed(`A record's key has ${KEY_RULE}.`);
+}
+
+/** A body with one field. @param described - The value of that field as JSON Schema. */
+function bodyWith<Name extends string, T>(name: Name, field: shape.Shape<T>, described: object) {
+  // The compiler does not see that the computed key is `Name`.
+  const body = shape.object({ [name]: field }) as shape.Shape<Record<Name, T>>;
+  const object = { type: "object", properties: { [name]: described }, required: [name], additionalProperties: false };
+  return shape.asSchema(body, object);
 }

@@ -1,7 +1,7 @@
 /** Transactions of an application that run by themselves. */
 
 import { type Transaction, utf8Text } from "@sealane/kv";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { jsonTable } from "../base/tables.js";
 import type { Random } from "./random.js";
 
@@ -13,7 +13,7 @@ export interface Scheduled {
   run(tx: Transaction, given: { readonly now: number; readonly random: Random }): void;
 }
 
-const Run = z.object({ dueMs: z.number(), failure: z.string().optional() });
+const Run = shape.knownFields({ dueMs: shape.number, failure: shape.optional(shape.anyText) });
 /**
  * When each scheduled transaction is due, by its name. `failure` says why the last run failed. The
  * map is private.

@@ -1,25 +1,26 @@
 /** Takes a JSON Web Token (RFC 7519) apart. Nothing in it is proven yet. */
 import { fromBase64, fromUtf8, utf8 } from "@sealane/wire";
 import { parseJson } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 
-const Head = z.object({ alg: z.string(), kid: z.string().optional(), crit: z.never().optional() });
-const Claims = z.looseObject({
-  iss: z.string(),
-  /** It goes into the ledger, which holds only whole characters. */
-  sub: z
-    .string()
-    .max(255)
-    .regex(/^[^\p{Cc}\p{Cs}]+$/u),
-  aud: z.union([z.string(), z.array(z.string())]).optional(),
-  /** In seconds since 1970, as all times in a token. */
-  exp: z.number(),
-  nbf: z.number().optional(),
+const Head = shape.knownFields({
+  alg: shape.anyText,
+  kid: shape.optional(shape.anyText),
+  crit: shape.optional(shape.oneOf()),
 });
-export type Claims = z.infer<typeof Claims>;
+const Claims = shape.openObject({
+  iss: shape.anyText,
+  /** It goes into the ledger, which holds only whole characters. */
+  sub: shape.text(255, (text) => /^[^\p{Cc}\p{Cs}]+$/u.test(text)),
+  aud: shape.optional(shape.either(shape.anyText, shape.anyList(shape.anyText))),
+  /** In seconds since 1970, as all times in a token. */
+  exp: shape.number,
+  nbf: shape.optional(shape.number),
+});
+export type Claims = shape.TypeOf<typeof Claims>;
 
 export interface Token {
-  readonly head: z.infer<typeof Head>;
+  readonly head: shape.TypeOf<typeof Head>;
   readonly claims: Claims;
   /** The bytes that the signature covers. */
   readonly signed: Uint8Array;
@@ -42,15 +43,21 @@ export function tokenIn(authorization = ""): Token | string | undefined {
   const [headText = "", claimsText = "", signatureText = ""] = parts;
   try {
     if (parts.length !== 3) throw new TypeError("a signed token has three parts");
-    const head = Head.parse(parseJson(fromUtf8(fromBase64Url(headText))));
-    const { data: claims, error } = Claims.safeParse(parseJson(fromUtf8(fromBase64Url(claimsText))));
-    if (claims !== undefined) {
-      return { head, claims, signed: utf8(`${headText}.${claimsText}`), signature: fromBase64Url(signatureText) };
-    }
-    const name = String(error.issues[0]?.path[0] ?? "iss");
-    return `This token has no valid claim "${name}". Set the issuer to put it into its tokens.`;
+    const head = Head(parseJson(fromUtf8(fromBase64Url(headText))));
+    const claims = claimsIn(parseJson(fromUtf8(fromBase64Url(claimsText))));
+    if (typeof claims === "string") return claims;
+    return { head, claims, signed: utf8(`${headText}.${claimsText}`), signature: fromBase64Url(signatureText) };
   } catch {
     return "This is not a complete token. Send a whole JSON Web Token, or log in again.";
+  }
+}
+
+function claimsIn(json: unknown): Claims | string {
+  try {
+    return Claims(json);
+  } catch (error) {
+    const name = (error instanceof shape.Misfit && error.path[0]) || "iss";
+    return `This token has no valid claim "${name}". Set the issuer to put it into its tokens.`;
   }
 }
 

@@ -1,6 +1,6 @@
 /** The two tables that an application shares with the log: callers of entries, and formats. */
 import { type Codec, json, type MapHandle, map, type Reader, u64, utf8Text } from "@sealane/kv";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
 
 /** The key in tables with only one value: eight zero bytes. */
@@ -17,13 +17,14 @@ const FORMATS_WITH_ANY_DATA = 3;
  */
 export const callerOfEntry = map("sealane.caller", { key: u64, value: utf8Text });
 
-export const Formats = z.strictObject({
+export const FORMATS_FIELDS = {
   /** The number of a set of formats. */
-  formats: z.int().positive(),
+  formats: shape.integer(1),
   /** A release that knows them. */
-  release: z.string(),
-});
-export type Formats = z.infer<typeof Formats>;
+  release: shape.anyText,
+};
+export const Formats = shape.object(FORMATS_FIELDS);
+export type Formats = shape.TypeOf<typeof Formats>;
 /** The formats that the service uses from this entry on. Missing in services that use the first. */
 export const serviceFormats = jsonTable("public:sealane.service.formats", u64, Formats);
 
@@ -51,6 +52,6 @@ export function assertTakesAnyData(reader: Reader, what: string): void {
 }
 
 /** A table whose values are JSON with this schema. */
-export function jsonTable<K, V>(name: string, key: Codec<K>, schema: z.ZodType<V>): MapHandle<K, V> {
-  return map(name, { key, value: json((value) => schema.parse(value)) });
+export function jsonTable<K, V>(name: string, key: Codec<K>, schema: shape.Shape<V>): MapHandle<K, V> {
+  return map(name, { key, value: json(schema) });
 }

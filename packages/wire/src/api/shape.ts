@@ -47,7 +47,7 @@ export class Misfit extends Error {
 export function object<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
   const named = Object.entries(fields);
   return (value) => {
-    const given = record(value);
+    const given = fieldsIn(value);
     const read = readFields(named, given);
     for (const name of Object.keys(given)) {
       if (!Object.hasOwn(fields, name)) throw new Misfit("an unknown field", name);
@@ -61,9 +61,16 @@ export function object<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
 export function openObject<F extends Fields>(fields: F): Shape<ObjectOf<F> & Readonly<Record<string, unknown>>> {
   const named = Object.entries(fields);
   return (value) => {
-    const given = record(value);
+    const given = fieldsIn(value);
     return { ...given, ...readFields(named, given) } as ObjectOf<F>; // as above
   };
+}
+
+/** An object with these fields. It may have others, which the result leaves out. */
+/* @__NO_SIDE_EFFECTS__ */
+export function knownFields<F extends Fields>(fields: F): Shape<ObjectOf<F>> {
+  const named = Object.entries(fields);
+  return (value) => readFields(named, fieldsIn(value)) as ObjectOf<F>; // as above
 }
 
 /**
@@ -79,7 +86,7 @@ export function variant<Tag extends string, V extends Readonly<Record<string, Fi
   const tagged = new Map(names.map((name) => [name, object({ [tag]: oneOf(name), ...variants[name] })]));
   const anyTag = oneOf(...names);
   return (value) => {
-    const name = within(tag, anyTag, record(value)[tag]);
+    const name = within(tag, anyTag, fieldsIn(value)[tag]);
     return tagged.get(name)?.(value) as never; // the name is one of the keys, so its object fits
   };
 }
@@ -107,7 +114,7 @@ export function list<T>(item: Shape<T>, countMax: number, countMin = 0): Shape<r
 }
 
 /* @__NO_SIDE_EFFECTS__ */
-export function oneOf<T extends string | number | boolean>(...values: readonly T[]): Shape<T> {
+export function oneOf<T extends string | number | boolean | null>(...values: readonly T[]): Shape<T> {
   return (value) => {
     const found = values.find((each) => each === value);
     if (found === undefined) throw new Misfit(`expected ${values.map((each) => JSON.stringify(each)).join(" or ")}`);
@@ -153,7 +160,7 @@ export function within<T>(name: string | number, shape: Shape<T>, value: unknown
   }
 }
 
-function record(value: unknown): Readonly<Record<string, unknown>> {
+export function fieldsIn(value: unknown): Readonly<Record<string, unknown>> {
   // Every object can be read by name.
   if (typeof value === "object" && value !== null && !Array.isArray(value)) return value as Record<string, unknown>;
   throw new Misfit("expected an object");

@@ -5,15 +5,15 @@
  * 404, and so does one of release 0.2.0. The backup then sends no more promises in that view.
  */
 import type { LeasePromise } from "@sealane/consensus";
-import { formatTxId, View } from "@sealane/wire";
+import { formatTxId, type View } from "@sealane/wire";
 import { applySchema, parseJson, type TxStatusResponse } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { RequestError } from "../../base/errors.js";
 import type { Feature } from "../feature.js";
 import type { NodeParts } from "./node-parts.js";
 
 /** Later releases may add fields. */
-const Told = z.object({ view: View, round: z.int().positive(), forMs: z.int().nonnegative() });
+const Told = shape.knownFields({ view: shape.view, round: shape.integer(1), forMs: shape.integer() });
 
 export function reads({ config, log, forwarder, execution: { waiters } }: NodeParts): Feature {
   let told: LeasePromise | undefined;
@@ -29,7 +29,8 @@ export function reads({ config, log, forwarder, execution: { waiters } }: NodePa
         type: "local",
         run({ body, node }, nowMs) {
           if (config.readLease === undefined) throw new RequestError("not-found", "This node uses no lease.");
-          if (node !== undefined) log.handlePromise(node, applySchema(Told, parseJson(body), "promise"), nowMs);
+          if (node !== undefined)
+            log.handlePromise(node, applySchema(shape.asSchema(Told), parseJson(body), "promise"), nowMs);
           return {};
         },
       },

@@ -11,7 +11,7 @@ import {
   pemDecode,
   spkiHash,
 } from "@sealane/crypto";
-import { formatAddress, NodeId } from "@sealane/wire";
+import { formatAddress, type NodeId, parseNodeId } from "@sealane/wire";
 
 /**
  * The service's identity. Every trusted node holds the key and can endorse node certificates with
@@ -121,7 +121,7 @@ export function isEndorsedFor(suite: CryptoSuite, certificate: Uint8Array, host:
 }
 
 export function nodeIdOf(suite: CryptoSuite, publicKey: PublicKey): NodeId {
-  return NodeId.parse(spkiHash(suite, publicKey.spki));
+  return parseNodeId(spkiHash(suite, publicKey.spki));
 }
 
 /**

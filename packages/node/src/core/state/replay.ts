@@ -2,7 +2,7 @@
 import { LogReplay, type RestoredState } from "@sealane/consensus";
 import type { Reader } from "@sealane/kv";
 import { LedgerError } from "@sealane/ledger";
-import { errorMessage, NodeId, type Seqno, type View } from "@sealane/wire";
+import { errorMessage, type NodeId, parseNodeId, type Seqno, type View } from "@sealane/wire";
 import { FaultError, unlessThrown } from "../../base/errors.js";
 import type { Formats } from "../../base/tables.js";
 import { SINGLE } from "../../base/tables.js";
@@ -148,6 +148,6 @@ function membershipIn(reader: Reader, own: NodeId): Pick<RestoredState, "configu
   );
   return {
     configurations: [{ seqno: written.seqno, nodes }],
-    removed: removed.map(([id]) => NodeId.parse(id)),
+    removed: removed.map(([id]) => parseNodeId(id)),
   };
 }

@@ -5,61 +5,61 @@
  * with `public:sealane.`.
  */
 
-import { Quote } from "@sealane/attestation/policy";
+import { parseQuote } from "@sealane/attestation/policy";
 import type { Entry } from "@sealane/consensus";
 import { type MapHandle, map, type Reader, u64, utf8Text } from "@sealane/kv";
 import { FORMER_SERVICES_TABLE } from "@sealane/ledger/append";
 import { SNAPSHOT_EVIDENCE_TABLE } from "@sealane/ledger/snapshot";
-import { NodeId, Seqno, View, type WriteSet } from "@sealane/wire";
+import { type NodeId, parseNodeId, type Seqno, type WriteSet } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { type Formats, jsonTable, SINGLE, serviceFormats } from "../../base/tables.js";
 
-const NodeInfo = z.object({
-  status: z.enum(["Pending", "Trusted", "Retired"]),
-  public_key: z.base64(),
-  node_address: z.string(),
-  api_address: z.string(),
+const NodeInfo = shape.knownFields({
+  status: shape.oneOf("Pending", "Trusted", "Retired"),
+  public_key: shape.base64,
+  node_address: shape.anyText,
+  api_address: shape.anyText,
   /** PEM. Ledger secrets are wrapped with this key. */
-  encryption_pub_key: z.string().optional(),
+  encryption_pub_key: shape.optional(shape.anyText),
   /**
    * Set when the node takes part for the first time. From then on, a joiner with this node's key no
    * longer receives the service's secrets.
    */
-  joined: z.literal(true).optional(),
+  joined: shape.optional(shape.oneOf(true)),
   /**
    * `true` on a spare (docs/spec/node.md §2.7), and `false` on a former one that members want to
    * count. Not set on a voter.
    */
-  spare: z.boolean().optional(),
+  spare: shape.optional(shape.boolean),
   /**
    * Set on a retired node once its removal is committed. Once this is committed too, the node may
    * be switched off (docs/spec/consensus.md §11.3).
    */
-  retired_committed: z.literal(true).optional(),
+  retired_committed: shape.optional(shape.oneOf(true)),
   /** In an attested service, until the node is removed. */
-  quote_info: Quote.optional(),
+  quote_info: shape.optional(parseQuote),
   /** What that quote says, in hex. */
-  claims: z
-    .object({
-      measurement: z.string(),
-      hostData: z.string(),
-      cpuid: z.string().exactOptional(),
-      tcb: z.string().exactOptional(),
-      chipId: z.string().exactOptional(),
-    })
-    .optional(),
+  claims: shape.optional(
+    shape.knownFields({
+      measurement: shape.anyText,
+      hostData: shape.anyText,
+      cpuid: shape.optional(shape.anyText),
+      tcb: shape.optional(shape.anyText),
+      chipId: shape.optional(shape.anyText),
+    }),
+  ),
 });
 /** The record of one node. `public_key` is the SPKI in base64. The addresses are `host:port`. */
-export type NodeInfo = z.infer<typeof NodeInfo>;
+export type NodeInfo = shape.TypeOf<typeof NodeInfo>;
 
-const WrappedSecrets = z.record(
-  NodeId,
-  z.array(z.object({ version: z.null(), encrypted_secret: z.base64() })).length(1),
+const WrappedSecrets = shape.byName(
+  shape.nodeId,
+  shape.list(shape.knownFields({ version: shape.oneOf(null), encrypted_secret: shape.base64 }), 1, 1),
 );
-const SnapshotEvidence = z.object({ hash: z.hash("sha256"), version: Seqno });
-const ServiceInfo = z.object({ cert: z.string(), status: z.enum(["Opening", "Open"]) });
-const Configuration = z.object({ nodes: z.array(NodeId) });
+const SnapshotEvidence = shape.knownFields({ hash: shape.sha256, version: shape.seqno });
+const ServiceInfo = shape.knownFields({ cert: shape.anyText, status: shape.oneOf("Opening", "Open") });
+const Configuration = shape.knownFields({ nodes: shape.anyList(shape.nodeId) });
 
 /** Maps a node id to the node's record. */
 export const nodeInfos = jsonTable("public:ccf.gov.nodes.info", utf8Text, NodeInfo);
@@ -89,7 +89,7 @@ export const snapshotEvidences = jsonTable(SNAPSHOT_EVIDENCE_TABLE, u64, Snapsho
 /** Clients and joiners see at most this many removed nodes, the latest ones. */
 const GONE_NODES_SHOWN_MAX = 512;
 
-const FormerService = z.object({ until: Seqno, cert: z.string().optional() });
+const FormerService = shape.knownFields({ until: shape.seqno, cert: shape.optional(shape.anyText) });
 /**
  * The identities that the service had before. Maps the id of each to its last seqno. After a
  * recovery, `cert` (PEM) is its certificate, signed by the next identity. After a change of the
@@ -97,23 +97,23 @@ const FormerService = z.object({ until: Seqno, cert: z.string().optional() });
  */
 export const formerServices = jsonTable(FORMER_SERVICES_TABLE, utf8Text, FormerService);
 
-const ServiceRotation = z.object({
+const ServiceRotation = shape.knownFields({
   /** The service certificate before the change, PEM. */
-  previous: z.string(),
+  previous: shape.anyText,
   /**
    * The certificate of the new key, signed with the old one, PEM. Clients that know only the old
    * certificate accept the nodes with it.
    */
-  introduction: z.string(),
+  introduction: shape.anyText,
   /** Maps each node to the new private key, wrapped for that node, in base64. */
-  keys: z.record(NodeId, z.base64()),
+  keys: shape.byName(shape.nodeId, shape.base64),
   /** Maps each node to its certificate before the change, PEM. */
-  certificates: z.record(NodeId, z.string()),
+  certificates: shape.byName(shape.nodeId, shape.anyText),
 });
 /** The last change of the service key (docs/spec/node.md §2.6). */
 export const serviceRotation = jsonTable("public:sealane.service.rotation", u64, ServiceRotation);
 
-const Succession = z.object({ node: NodeId, view: View });
+const Succession = shape.knownFields({ node: shape.nodeId, view: shape.view });
 /** The node that the consortium last chose as primary, and the view in which it did so. */
 export const succession = jsonTable("public:sealane.gov.succession", u64, Succession);
 
@@ -155,7 +155,7 @@ export function networkNodes(latest: Reader, committed: Reader): RecordedNode[] 
   const nodes = [...latest.map(nodeInfos).entries()].map(([id, info]): RecordedNode => {
     // A node without a certificate was never trusted, so it never took part.
     const isGone = info.status === "Retired" && (settled.get(id)?.retired_committed === true || !endorsed.has(id));
-    const nodeId = NodeId.parse(id);
+    const nodeId = parseNodeId(id);
     const learns = info.status !== "Pending" && !isGone && !voters.includes(nodeId);
     return {
       id: nodeId,
@@ -193,7 +193,7 @@ export function configurationIn(writeSet: WriteSet): readonly NodeId[] | undefin
 }
 
 /** @returns the wrapped ledger secret that an entry brings, by node id; undefined without one. */
-export function wrappedSecretsIn(writeSet: WriteSet): z.infer<typeof WrappedSecrets> | undefined {
+export function wrappedSecretsIn(writeSet: WriteSet): shape.TypeOf<typeof WrappedSecrets> | undefined {
   return singleIn(writeSet, encryptedLedgerSecrets);
 }
 
@@ -220,7 +220,7 @@ export function releasedIn(writeSet: WriteSet): Pick<Entry, "retired" | "spares"
   if (writes === undefined) return {};
   const records = writes.map(([key, value]) => [nodeInfos.key.decode(key), nodeInfos.value.decode(value)] as const);
   const named = (mark: "retired_committed" | "spare"): readonly NodeId[] | undefined => {
-    const ids = records.flatMap(([id, info]) => (info[mark] ? [NodeId.parse(id)] : []));
+    const ids = records.flatMap(([id, info]) => (info[mark] ? [parseNodeId(id)] : []));
     return ids.length === 0 ? undefined : ids;
   };
   return { retired: named("retired_committed"), spares: named("spare") };

@@ -8,16 +8,16 @@
  */
 import { join } from "node:path";
 import { type Disk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { NodeError } from "../shared/errors.js";
 import { cannotUse, type SmallFiles } from "./small-files.js";
 
 const NOTE = "behind.json";
 const VALID = "behind.valid";
 
-const Committed = z.object({ view: z.number(), seqno: z.number() });
+const Committed = shape.knownFields({ view: shape.number, seqno: shape.number });
 /** What the primary of a view has committed. */
-export type Committed = Readonly<z.infer<typeof Committed>>;
+export type Committed = Readonly<shape.TypeOf<typeof Committed>>;
 export const NOT_BEHIND: Committed = { view: 0, seqno: 0 };
 
 export class BehindFile {

@@ -2,7 +2,7 @@
 import { basename, dirname, join } from "node:path";
 import { type Disk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { errorCode, errorMessage } from "@sealane/wire";
-import type { z } from "zod";
+import type { shape } from "@sealane/wire/internal";
 import { NodeError } from "../shared/errors.js";
 
 const PUBLIC_MODE = 0o644;
@@ -45,12 +45,12 @@ export class SmallFiles {
   }
 
   /** @throws NodeError `data-dir-empty`, `data-dir-damaged`. */
-  async readJson<T>(name: string, schema: z.ZodType<T>): Promise<T> {
+  async readJson<T>(name: string, schema: shape.Shape<T>): Promise<T> {
     const text = await this.readText(name);
     if (text === undefined)
       throw new NodeError("data-dir-empty", `There is no node in ${this.#path}, because ${name} is missing.`);
     try {
-      return schema.parse(JSON.parse(text));
+      return schema(JSON.parse(text));
     } catch {
       // The error has no cause, because that may quote a key.
       const what = `${join(this.#path, name)} is damaged`;

@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { parseAddress, parseNodeId, utf8 } from "@sealane/wire";
 import { type NodeAddresses, type NodeState, parseErrorAnswer, parseJson } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import type { Answer, ClientRequest } from "../../base/request.js";
 import type { Input } from "../../core/input.js";
 import { NodeError } from "../shared/errors.js";
@@ -13,7 +13,9 @@ import type { Keyring } from "../shared/keyring.js";
 import { otherUrls } from "./ask-network.js";
 import { type Asker, accepted, askNode, type NodeAnswer } from "./node-client.js";
 
-const Moved = z.object({ nodes: z.array(z.object({ id: z.string(), nodeAddress: z.string() })) });
+const Moved = shape.knownFields({
+  nodes: shape.anyList(shape.knownFields({ id: shape.anyText, nodeAddress: shape.anyText })),
+});
 
 /** The node waits this many ms before it tries again, for example while there is no primary. */
 const RETRY_MS = 500;
@@ -60,7 +62,7 @@ async function tellOthers(host: Host, body: NodeAddresses, urls: string[], signa
 }
 
 function readMoved(answer: NodeAnswer) {
-  return Moved.parse(accepted(answer)).nodes.map(({ id, nodeAddress }) => {
+  return Moved(accepted(answer)).nodes.map(({ id, nodeAddress }) => {
     parseAddress(nodeAddress);
     return { id: parseNodeId(id), nodeAddress };
   });

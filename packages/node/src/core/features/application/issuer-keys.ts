@@ -10,7 +10,7 @@
 import type { Store } from "@sealane/kv";
 import type { WriteSet } from "@sealane/wire";
 import { applySchema, type IssuerKeys, parseJson } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { keysNamed, keysOfIssuers } from "../../../app/jwt.js";
 import { BoundedMap } from "../../../base/bounded-map.js";
 import { RequestError } from "../../../base/errors.js";
@@ -24,9 +24,12 @@ const UNKNOWN_MAX = 32;
 const KID_CHARS_MAX = 257;
 const PROBLEM_CHARS_MAX = 500;
 
-const Question = z.object({ issuer: z.string() });
-const FetchState = z.object({ checkedAgoMs: z.number().optional(), problem: z.string().optional() });
-type FetchState = z.infer<typeof FetchState>;
+const Question = shape.knownFields({ issuer: shape.anyText });
+const FetchState = shape.knownFields({
+  checkedAgoMs: shape.optional(shape.number),
+  problem: shape.optional(shape.anyText),
+});
+type FetchState = shape.TypeOf<typeof FetchState>;
 
 /** Fetch the keys of this issuer now. Then hand in `issuer-keys` and `issuer-fetched`. */
 export type FetchKeysOutput = { readonly type: "fetch-keys"; readonly issuer: string };
@@ -93,12 +96,15 @@ export class Issuers implements Duty {
 
   /** Answers `PUT /node/issuer`: a backup has met an unknown key. */
   handleQuestion(body: Uint8Array, nowMs: number): FetchState {
-    const { issuer: url } = applySchema(Question, parseJson(body), "body");
+    const { issuer: url } = applySchema(shape.asSchema(Question), parseJson(body), "body");
     const issuer = this.#issuers.get(url);
     if (issuer === undefined || this.#parts.log.standing.role !== "primary") return {};
     this.#ask(url, issuer, nowMs);
     const { checkedMs, problem } = issuer;
-    return { checkedAgoMs: checkedMs === undefined ? undefined : nowMs - checkedMs, problem };
+    return {
+      ...(checkedMs !== undefined && { checkedAgoMs: nowMs - checkedMs }),
+      ...(problem !== undefined && { problem }),
+    };
   }
 
   /** The host has tried to fetch the keys, because it was asked to or because it was time. */
@@ -140,7 +146,7 @@ export class Issuers implements Duty {
 
 function fetchStateIn(status: number, body: Uint8Array): FetchState {
   try {
-    if (status === 200) return FetchState.parse(parseJson(body));
+    if (status === 200) return FetchState(parseJson(body));
   } catch {
     // An invalid answer says as little as a refusal.
   }

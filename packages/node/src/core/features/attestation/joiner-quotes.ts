@@ -3,7 +3,7 @@
  * signature checks. So strangers have a budget, and a joiner that asks again costs nothing.
  */
 
-import { AttestationError, type Claims, Quote } from "@sealane/attestation/policy";
+import { AttestationError, type Claims, parseQuote, type Quote } from "@sealane/attestation/policy";
 import type { Reader, Transaction } from "@sealane/kv";
 import { type NodeId, remoteNetwork } from "@sealane/wire";
 import type { JoinRequest } from "@sealane/wire/api";
@@ -111,11 +111,18 @@ function quoteIn(reader: Reader, { quoteInfo }: Pick<JoinRequest, "quoteInfo">):
     if (quoteInfo === undefined) return undefined;
     throw conflict("This service is not attested, so its nodes keep their keys in files. Join without attestation.");
   }
-  const quote = quoteInfo === undefined ? undefined : Quote.safeParse(quoteInfo);
-  if (quote?.success === false) throw new RequestError("malformed", '"quoteInfo" is not a quote.');
-  if (quote?.data.format === mode.format) return quote.data;
+  const quote = quoteInfo === undefined ? undefined : readQuote(quoteInfo);
+  if (quote?.format === mode.format) return quote;
   const flag = `--attestation ${mode.format === "Insecure_Virtual" ? "virtual" : "snp"}`;
   throw new RequestError("forbidden", `This service takes only quotes of the form ${mode.format}. Join with ${flag}.`);
+}
+
+function readQuote(json: unknown): Quote {
+  try {
+    return parseQuote(json);
+  } catch {
+    throw new RequestError("malformed", '"quoteInfo" is not a quote.');
+  }
 }
 
 function verified({ attested }: Config, quote: Quote, now: number): Claims {

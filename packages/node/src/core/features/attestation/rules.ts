@@ -21,7 +21,7 @@ import {
 import { type MapHandle, map, type Reader, rawBytes, type Transaction, utf8Text } from "@sealane/kv";
 import { equalBytes } from "@sealane/wire";
 import type { GovernanceAction, UpgradeState } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { conflict, RequestError } from "../../../base/errors.js";
 import { jsonTable } from "../../../base/tables.js";
 import type { Action, Actions } from "../../feature.js";
@@ -29,12 +29,12 @@ import { assertAllKnowLaterRules, hasLaterRules } from "./earlier-releases.js";
 
 type RuleAction = Extract<GovernanceAction, { readonly type: "allow" | "disallow" }>;
 
-const AttestationMode = z.object({
-  format: z.enum(["AMD_SEV_SNP_v1", "Insecure_Virtual"]),
+const AttestationMode = shape.knownFields({
+  format: shape.oneOf("AMD_SEV_SNP_v1", "Insecure_Virtual"),
   /** A node that has stopped takes its place again without a vote. */
-  returns: z.literal(true).optional(),
+  returns: shape.optional(shape.oneOf(true)),
 });
-type AttestationMode = z.infer<typeof AttestationMode>;
+type AttestationMode = shape.TypeOf<typeof AttestationMode>;
 /** Has the key `mode` if the service is attested (docs/spec/attestation.md). */
 const attestationModes = jsonTable(MODE_TABLE, utf8Text, AttestationMode);
 

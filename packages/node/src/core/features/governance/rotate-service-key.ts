@@ -6,7 +6,7 @@
 
 import { CryptoError, type CryptoSuite, endorseService, pemEncode } from "@sealane/crypto";
 import type { Transaction } from "@sealane/kv";
-import { base64, NodeId, type Seqno } from "@sealane/wire";
+import { base64, type NodeId, parseNodeId, type Seqno } from "@sealane/wire";
 import { conflict, overloaded } from "../../../base/errors.js";
 import { SINGLE } from "../../../base/tables.js";
 import type { ServiceKeys } from "../../state/identity.js";
@@ -90,5 +90,5 @@ function rotateServiceKey(
 /** All trusted nodes. A spare may have to count at any time, so it needs the new key too. */
 function nodesIn(tx: Transaction): readonly NodeId[] {
   const infos = [...tx.map(nodeInfos).entries()];
-  return infos.flatMap(([id, { status }]) => (status === "Trusted" ? [NodeId.parse(id)] : []));
+  return infos.flatMap(([id, { status }]) => (status === "Trusted" ? [parseNodeId(id)] : []));
 }

@@ -3,29 +3,33 @@
 import { pemEncode } from "@sealane/crypto";
 import { map, rawBytes, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { HISTORICAL_SECRET_TABLE, RECOVERY_SHARES_TABLE } from "@sealane/ledger/recovery";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { jsonTable, SINGLE } from "../../../base/tables.js";
 import { serviceInfo, snapshotEvidences } from "../../state/tables.js";
 
 /** `recovery_threshold` members together can open the ledger with their shares. */
-const ServiceConfig = z.object({ recovery_threshold: z.int().positive() });
-const RecordedBallot = z.object({
+const ServiceConfig = shape.knownFields({ recovery_threshold: shape.integer(1) });
+const RecordedBallot = shape.knownFields({
   /** Member id. */
-  member: z.string(),
+  member: shape.anyText,
   /** When the member signed it, in ms since 1970. */
-  signed_at: z.int(),
+  signed_at: shape.anyInteger,
   /** Raw r‖s over `ballotBytes`, in base64. */
-  signature: z.base64(),
+  signature: shape.base64,
   /**
    * A `spent` ballot never counts again. Either it counted in an earlier round, or both the
    * member's and the primary's clock were ahead when it was cast.
    */
-  state: z.enum(["cast", "withdrawn", "spent"]),
+  state: shape.oneOf("cast", "withdrawn", "spent"),
 });
-export type RecordedBallot = z.infer<typeof RecordedBallot>;
+export type RecordedBallot = shape.TypeOf<typeof RecordedBallot>;
 /** Older records have `signatures` without times, not `ballots`. Such signatures do not count. */
-const BallotRecord = z.object({ accepted: z.boolean(), ballots: z.array(RecordedBallot).default([]) });
-export type BallotRecord = z.infer<typeof BallotRecord>;
+const StoredBallots = shape.knownFields({
+  accepted: shape.boolean,
+  ballots: shape.optional(shape.anyList(RecordedBallot)),
+});
+const BallotRecord = (value: unknown) => ({ ballots: [], ...StoredBallots(value) });
+export type BallotRecord = shape.TypeOf<typeof BallotRecord>;
 
 /**
  * Maps the id of a removed member to the certificate or public key (PEM) that it had. Such a key
@@ -47,12 +51,12 @@ export const serviceConfig = jsonTable("public:ccf.gov.service.config", u64, Ser
  */
 export const ballots = jsonTable("public:sealane.gov.ballots", utf8Text, BallotRecord);
 /** Maps a member id to the names of the actions on which a ballot of this member is on record. */
-export const ballotsOfMembers = jsonTable("public:sealane.gov.members.ballots", utf8Text, z.array(z.string()));
+export const ballotsOfMembers = jsonTable("public:sealane.gov.members.ballots", utf8Text, shape.anyList(shape.anyText));
 /**
  * Maps a member id to when this member signed the latest ballot that was deleted to make room, in
  * ms since 1970.
  */
-export const forgottenBallots = jsonTable("public:sealane.gov.members.forgotten", utf8Text, z.int());
+export const forgottenBallots = jsonTable("public:sealane.gov.members.forgotten", utf8Text, shape.anyInteger);
 /**
  * Members' shares of the latest ledger secret, and the secret before it (docs/spec/ledger.md
  * §11.2). `makeRecovery` of `@sealane/ledger` makes both values.

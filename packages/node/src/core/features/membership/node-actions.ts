@@ -169,7 +169,7 @@ function recordOf(tx: Transaction, id: NodeId, context: NodeContext): NodeInfo {
     // A record keeps its first quote, so that an auditor has one to check for each node.
     ...(known?.quote_info === undefined
       ? admit.checkBallot(tx, id, request, timeOfDay)
-      : { quote_info: known.quote_info, claims: known.claims }),
+      : { quote_info: known.quote_info, ...(known.claims && { claims: known.claims }) }),
   };
   if (known === undefined) forgetOldestPending(tx);
   infos.put(id, asked);

@@ -2,6 +2,7 @@
 import { type Draft, lastTime, type Prover, SALT_BYTES, statementText } from "@sealane/ledger/append";
 import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
 import { applySchema, parseErrorAnswer, parseJson } from "@sealane/wire/api";
+import { shape } from "@sealane/wire/internal";
 import { malformed, RequestError } from "../../../base/errors.js";
 import type { Answer } from "../../../base/request.js";
 import { type Asking, textAnswer } from "../../past/past.js";
@@ -73,7 +74,7 @@ function* askPrimary({ parts: { forwarder } }: Asking, request: StatementRequest
       return call.answer === undefined ? NEVER : 0;
     });
   const { status, body } = call.answer;
-  if (status === 200) return applySchema(StatementAnswer, parseJson(body), "answer");
+  if (status === 200) return applySchema(shape.asSchema(StatementAnswer), parseJson(body), "answer");
   if (status === 404) throw malformed(`The primary runs a release that cannot record statements. ${UPGRADE}`);
   const { code, message } = parseErrorAnswer(parseJson(body)).error;
   // A statement that nobody gets does no harm, so the client can simply ask again.

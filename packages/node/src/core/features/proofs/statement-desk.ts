@@ -14,7 +14,7 @@ import {
 } from "@sealane/ledger/append";
 import { formatTxId, parseTxId } from "@sealane/wire";
 import { applySchema, parseExactJson } from "@sealane/wire/api";
-import { z } from "zod";
+import { shape } from "@sealane/wire/internal";
 import { callersNote } from "../../../app/migration-runs.js";
 import { malformed, overloaded, RequestError } from "../../../base/errors.js";
 import type { Handler } from "../../feature.js";
@@ -25,23 +25,23 @@ import { primaryChanged } from "../../requests/signed-writes.js";
 export const STATEMENTS_BURST = 100;
 export const STATEMENT_INTERVAL_MS = 1_000;
 
-const StatementRequest = z.strictObject({
+const StatementRequest = shape.object({
   /** The last transaction that the node had committed, and the ledger's time there. */
-  after: z.string(),
-  time: z.number(),
+  after: shape.anyText,
+  time: shape.number,
   /** The text. A node can instead ask for an empty entry whose time is at least `until`. */
-  statement: z.union([z.string(), z.strictObject({ until: z.number() })]),
+  statement: shape.either(shape.anyText, shape.object({ until: shape.number })),
 });
-export type StatementRequest = z.infer<typeof StatementRequest>;
+export type StatementRequest = shape.TypeOf<typeof StatementRequest>;
 
 /** Without `txId`, the node waits for the commit of the entry `awaits`, and starts again. */
-export const StatementAnswer = z.object({
-  txId: z.string().optional(),
-  awaits: z.int(),
+export const StatementAnswer = shape.knownFields({
+  txId: shape.optional(shape.anyText),
+  awaits: shape.anyInteger,
   /** The time that the primary would stamp now. */
-  time: z.number(),
+  time: shape.number,
 });
-export type StatementAnswer = z.infer<typeof StatementAnswer>;
+export type StatementAnswer = shape.TypeOf<typeof StatementAnswer>;
 
 export function statementDesk({ log, machine }: NodeParts): Handler {
   /** When the whole burst is available again, by the timers' clock. */
@@ -51,7 +51,7 @@ export function statementDesk({ log, machine }: NodeParts): Handler {
     type: "local",
     run({ body, node }, nowMs): StatementAnswer {
       if (node === undefined) throw new RequestError("forbidden", "Only a node can ask for a statement.");
-      const { statement, ...asked } = applySchema(StatementRequest, parseExactJson(body), "body");
+      const { statement, ...asked } = applySchema(shape.asSchema(StatementRequest), parseExactJson(body), "body");
       const after = parseTxId(asked.after);
       const claim = typeof statement === "string" ? claimIn(statement) : undefined;
       if (log.standing.role !== "primary") throw primaryChanged();
