@@ -310,6 +310,8 @@ test("a backup fails while its node has used up a quota or its file descriptors"
 
   await writeFile(join(third.dir, "behind.json"), "{");
   expect(await backUp()).toMatchObject({ code: 1, err: expect.stringContaining("the node may be behind") });
+  await rm(join(third.dir, "behind.json"));
+  expect(await backUp()).toMatchObject({ code: 1, err: expect.stringContaining("the node may be behind") });
   await writeFile(join(third.dir, "behind.json"), JSON.stringify({ version: 1, view: 0, seqno: 0 }));
 });
 

@@ -51,6 +51,7 @@ export function namesOf(way: Way, { stopped }: World): string[] {
     "service.pem.tmp",
     "behind.json",
     "behind.valid",
+    "behind.kept",
     "ledger/ledger_1",
     PLANTED_SNAPSHOT,
   ];

@@ -19,7 +19,7 @@ const FULL =
   "the node's disk is full, so the other nodes may have committed entries that it could not store. " +
   "Make room and back up again, or back up another node";
 const UNKNOWN =
-  "the node may be behind, because it has failed to write behind.json, or that file is damaged. Back up another " +
+  "the node may be behind, because it has failed to write behind.json, or that file is damaged or missing. Back up another " +
   "node, or repeat when this one can write and has a primary. If it has both already, restart it";
 
 export interface BackUpNodeOptions {

@@ -49,11 +49,12 @@ async function noteIn(dataDir: string): Promise<Note> {
   // A node removes this file while it cannot write its note. That may begin or end at any moment.
   const isValid = (): boolean => existsSync(join(dataDir, "behind.valid"));
   const wasValid = isValid();
+  const hasHadNote = existsSync(join(dataDir, "behind.kept"));
   const text = await readFile(join(dataDir, "behind.json"), "utf8")
     .catch(unlessMissing)
     .catch(() => "");
   // An embedded ledger has no note, and neither has a node of an earlier release.
-  if (text === undefined) return { view: 0, seqno: 0, isCurrent: true };
+  if (text === undefined) return { view: 0, seqno: 0, isCurrent: !hasHadNote };
   const { view, seqno } = fieldsOf(jsonIn(text));
   if (typeof view !== "number" || typeof seqno !== "number") return { view: 0, seqno: 0, isCurrent: false };
   return { view, seqno, isCurrent: wasValid && isValid() };

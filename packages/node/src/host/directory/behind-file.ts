@@ -5,6 +5,9 @@
  * backup does not see a quota or a limit of another process. So the note counts only beside the
  * empty file `behind.valid`, which the node removes when a write fails. A removal needs no room and
  * no file descriptor. Renaming or emptying the note would not do: Btrfs refuses both over a quota.
+ *
+ * The empty file `behind.kept` stays for ever. It tells a note that somebody has removed from one
+ * that never existed, as before 0.5.0.
  */
 import { join } from "node:path";
 import { type Disk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
@@ -14,6 +17,7 @@ import { cannotUse, type SmallFiles } from "./small-files.js";
 
 const NOTE = "behind.json";
 const VALID = "behind.valid";
+const KEPT = "behind.kept";
 
 const Committed = shape.knownFields({ view: shape.number, seqno: shape.number });
 /** What the primary of a view has committed. */
@@ -37,24 +41,21 @@ export class BehindFile {
   }
 
   /**
-   * Makes the files if the note is missing. What an earlier process has noted stays.
+   * Makes the files if there has never been a note. What an earlier process has noted stays.
    * @throws NodeError `data-dir-damaged`.
    */
   async open(): Promise<void> {
     const names = await this.#files.names();
-    if (names.includes(NOTE)) {
-      const note = await this.#files.readJson(NOTE, Committed).catch(() => undefined);
-      this.state = note !== undefined && names.includes(VALID) ? "written" : "lost";
-      return;
-    }
+    const isFirst = !names.includes(NOTE) && !names.includes(KEPT);
+    const note = isFirst ? NOT_BEHIND : await this.#files.readJson(NOTE, Committed).catch(() => undefined);
     try {
       // In this order, a first start that is interrupted leaves no note that seems lost.
-      await this.#markValid();
-      await this.#replace(NOT_BEHIND);
+      if (isFirst) await this.#mark(VALID).then(() => this.#replace(NOT_BEHIND));
+      await this.#mark(KEPT);
     } catch (cause) {
       throw cannotUse(join(this.#directory, NOTE), "written", cause);
     }
-    this.state = "written";
+    this.state = note !== undefined && (isFirst || names.includes(VALID)) ? "written" : "lost";
   }
 
   /** Unlike the node's other files, this one does not wait for room on a full disk. */
@@ -62,7 +63,7 @@ export class BehindFile {
     try {
       await this.#checkOwner();
       await this.#replace(committed);
-      await this.#markValid();
+      await this.#mark(VALID);
       this.state = "written";
     } catch (cause) {
       // In a directory that another node has taken, the files belong to that node.
@@ -73,9 +74,9 @@ export class BehindFile {
     }
   }
 
-  async #markValid(): Promise<void> {
-    if ((await this.#disk.list(this.#directory)).includes(VALID)) return;
-    await (await this.#disk.open(join(this.#directory, VALID), "create")).close();
+  async #mark(name: string): Promise<void> {
+    if ((await this.#disk.list(this.#directory)).includes(name)) return;
+    await (await this.#disk.open(join(this.#directory, name), "create")).close();
   }
 
   #replace(committed: Committed): Promise<void> {

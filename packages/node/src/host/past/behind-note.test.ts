@@ -88,4 +88,9 @@ it("a note that cannot be written is lost, until the node knows what it should s
 
   await writeFile(join(dir, "behind.json"), "{");
   expect(await (await startIn(dir)).look(10, 10)).toEqual(LEVEL);
+
+  // A start does not replace a removed note with one that says nothing is missing.
+  await Promise.all(["behind.json", "behind.valid"].map((name) => rm(join(dir, name))));
+  const restarted = await startIn(dir);
+  expect([await restarted.look(10, 0), await restarted.look(10, 10)]).toEqual(["lost", LEVEL]);
 });
