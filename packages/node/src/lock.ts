@@ -14,7 +14,7 @@ export interface HeldDirectory {
 
 /**
  * Holds a directory until it is released or the process ends. Meanwhile the directory has the file
- * `occupant`, and sockets whose names begin with `lock.`.
+ * `occupant`, and files whose names begin with `lock.` or `occupant.`.
  * @param path - Must exist.
  * @throws NodeError `data-dir-in-use`, or the error of the file system.
  */

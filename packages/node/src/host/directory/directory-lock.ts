@@ -1,8 +1,8 @@
 /**
- * A lock on a directory that the kernel frees when its holder ends, even after a crash. Node.js has
- * no file locks, and a process id means nothing in another container. So the lock is a listening
- * Unix socket in the directory. All containers of a machine see it, and it refuses connections as
- * soon as its process is dead.
+ * A lock on a directory that the kernel frees when its holder ends, even after a crash. On Linux,
+ * Node.js has no file locks, and a process id means nothing in another container. So the lock is a
+ * listening Unix socket in the directory. All containers of a machine see it, and it refuses
+ * connections as soon as its process is dead.
  *
  * Each process that wants the lock listens on a socket with its own name, makes the socket visible,
  * and then looks for others (Lamport's bakery algorithm):
@@ -47,14 +47,18 @@ export interface DirectoryLock {
   removeOthers?(): Promise<void>;
 }
 
+/** "held" if another process has the lock, "unsupported" if no such lock can be made here. */
+export type Found = DirectoryLock | "held" | "unsupported";
+
 /**
  * @param directory - Must exist.
  * @param machine - 8 hex digits, the same for all processes of one running kernel. On a shared
  *   volume, sockets of other machines refuse connections although their processes live.
- * @returns "held" if another process has the lock, "unsupported" if the file system has no sockets.
  */
-export function lockWithSocket(directory: string, machine: string): Promise<DirectoryLock | "held" | "unsupported"> {
-  return withShortPath(directory, async (short) => {
+export async function lockWithSocket(directory: string, machine: string): Promise<Found> {
+  let hasPath = false;
+  const lock = async (short: string): Promise<Found> => {
+    hasPath = true;
     const name = `lock.${machine}.${randomBytes(8).toString("hex")}`;
     const decision = new Deferred<boolean>();
     const server = await listen(join(short, `${name}.new`), decision.promise);
@@ -67,34 +71,45 @@ export function lockWithSocket(directory: string, machine: string): Promise<Dire
         server.close();
       }
     };
-    let hasWon = false;
+    let outcome: Outcome = "held";
     try {
-      hasWon = await wins(short, name);
+      outcome = await contend(short, name);
     } finally {
-      if (hasWon) decision.resolve(true);
+      if (outcome === "won") decision.resolve(true);
       else await release();
     }
-    return hasWon ? { release, removeOthers: () => removeOthers(directory, name) } : "held";
-  });
+    return outcome === "won" ? { release, removeOthers: () => removeOthers(directory, name) } : outcome;
+  };
+  return withShortPath(directory, lock).catch((cause: unknown) => (hasPath ? Promise.reject(cause) : "unsupported"));
 }
 
-async function wins(short: string, name: string): Promise<boolean> {
+type Outcome = "won" | "held" | "unsupported";
+
+async function contend(short: string, name: string): Promise<Outcome> {
   try {
     await rename(join(short, `${name}.new`), join(short, name));
   } catch (cause) {
     // The holder has removed our socket, see `removeOthers`.
-    if (errorCode(cause) === "ENOENT") return false;
+    if (errorCode(cause) === "ENOENT") return "held";
     throw cause;
   }
   const machine = name.slice(0, "lock.01234567.".length);
   for (const other of await readdir(short)) {
     if (!Name.test(other) || !other.startsWith(machine) || other === name) continue;
-    if (await isHeld(join(short, other), other < name)) return false;
+    // A live process with priority counts as the holder before it has decided.
+    const found = await ask(join(short, other), other < name).catch((cause: Error) => cause);
+    if (found === "held") return found;
+    if (found === "gone") continue;
+    // Some shared folders let a process make a socket, and refuse every connection to it.
+    const own = await ask(join(short, name), true).catch(() => "refused");
+    if (own !== "held") return own === "gone" ? "held" : "unsupported";
+    if (found !== "refused") throw found;
+    await removeSocket(join(short, other));
   }
-  return true;
+  return "won";
 }
 
-async function removeOthers(directory: string, own: string): Promise<void> {
+export async function removeOthers(directory: string, own: string): Promise<void> {
   for (const name of await readdir(directory)) {
     if (name.startsWith("lock.") && name !== own) await removeSocket(join(directory, name));
   }
@@ -121,16 +136,6 @@ function listen(path: string, decision: Promise<boolean>): Promise<Server | unde
     // Without `exclusive`, workers of `node:cluster` would share one socket.
     server.listen({ path, exclusive: true }, () => resolve(server));
   });
-}
-
-/**
- * Whether the process behind a socket holds the lock. Removes a socket without a process.
- * @param hasPriority - A live process with priority counts as the holder before it has decided.
- */
-async function isHeld(path: string, hasPriority: boolean): Promise<boolean> {
-  const found = await ask(path, hasPriority);
-  if (found === "refused") await removeSocket(path);
-  return found === "held";
 }
 
 function ask(path: string, hasPriority: boolean): Promise<"held" | "gone" | "refused"> {
@@ -161,14 +166,16 @@ function ask(path: string, hasPriority: boolean): Promise<"held" | "gone" | "ref
  * too long, `use` gets a link in the system's temporary directory.
  */
 export async function withShortPath<T>(directory: string, use: (path: string) => Promise<T>): Promise<T> {
-  if (Buffer.byteLength(directory) + NAME_BYTES_MAX <= ADDRESS_BYTES_MAX) return use(directory);
-  const place = await mkdtemp(join(tmpdir(), "sealane-"));
+  const isShort = (path: string): boolean => Buffer.byteLength(path) + NAME_BYTES_MAX <= ADDRESS_BYTES_MAX;
+  if (isShort(directory)) return use(directory);
+  // Node.js 20 cuts a longer address off, and listens somewhere else.
+  const place = await mkdtemp(join(isShort(join(tmpdir(), "sealane-XXXXXX", "d")) ? tmpdir() : "/tmp", "sealane-"));
   const link = join(place, "d");
   try {
     await symlink(resolve(directory), link);
     return await use(link);
   } finally {
-    await unlink(link);
+    await unlink(link).catch(unlessMissing);
     await rmdir(place);
   }
 }

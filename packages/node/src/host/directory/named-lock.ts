@@ -7,9 +7,7 @@ import type { Stats } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { createServer } from "node:net";
 import { errorCode } from "@sealane/wire";
-import type { DirectoryLock } from "./directory-lock.js";
-
-type Found = DirectoryLock | "held" | "unsupported";
+import type { Found } from "./directory-lock.js";
 
 /** Like `lockWithSocket`, for Windows. There Node.js has named pipes, and no Unix sockets. */
 export async function lockWithPipe(directory: string): Promise<Found> {

@@ -82,8 +82,7 @@ test("an idle node notices that, too", async () => {
 test("when two machines replace a third one, the first to write its name gives up", async () => {
   const { dir, file } = await directory("another-boot\nanother-node\nmachine-a");
   const error = begin(dir, { settleMs: 600_000 }).catch((cause: unknown) => cause);
-  // The name of the host is the last thing that a newcomer writes.
-  while (!(await readFile(file, "utf8")).endsWith(`\n${hostname()}`)) await new Promise(setImmediate);
+  while (!(await readFile(file, "utf8")).includes(`\n${hostname()}\n`)) await new Promise(setImmediate);
   await writeFile(file, ELSEWHERE);
   expect(await error).toEqual(refused("data-dir-in-use"));
   expect(await readFile(file, "utf8")).toBe(ELSEWHERE);

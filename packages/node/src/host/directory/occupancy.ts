@@ -1,5 +1,5 @@
 /**
- * Makes sure that only one node runs in a directory. On one machine `DirectoryLock` decides at
+ * Makes sure that only one node runs in a directory. On one machine `MachineLock` decides at
  * once. That lock does not reach other machines, which may see the same volume. So the file
  * `occupant` names the node that runs there:
  *
@@ -7,27 +7,31 @@
  *   checks that it has read the file lately. If the file names another node, it stops without
  *   writing.
  * - A newcomer starts at once if there is no file, as after an orderly stop. It also starts at once
- *   if this machine has written the file since it booted, because then the lock has shown that the
- *   occupant is dead. Otherwise the newcomer watches whether anyone touches the file. If so, it
- *   gives up. If not, it writes its own name into the file. Then it waits so long that an occupant
- *   that was only suspended must have read that name (Fischer's algorithm).
+ *   if the file names the scope of its own lock, because then the lock has shown that the occupant
+ *   is dead. It gives up if the system shows that the occupant lives. Otherwise the newcomer
+ *   watches whether anyone touches the file. If so, it gives up. If not, it writes its own name
+ *   into the file. Then it waits so long that an occupant that was only suspended must have read
+ *   that name (Fischer's algorithm).
  *
  * So the second of two machines gives up, and a node whose machine lost the volume stops when the
  * volume is back. One case remains that no file can prevent: an occupant that is suspended for
  * longer than `settleMs` between reading the file and writing.
  */
-import { createHash, randomBytes } from "node:crypto";
-import { constants, readFile, readlink } from "node:fs/promises";
+
+import { randomBytes } from "node:crypto";
+import { constants } from "node:fs/promises";
 import { hostname } from "node:os";
 import { join } from "node:path";
+import { performance } from "node:perf_hooks";
+import { clearInterval, setInterval } from "node:timers";
 import { setTimeout as delay } from "node:timers/promises";
 import { type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";
+import { timeOfDayMs } from "../shared/clock.js";
 import { Deferred } from "../shared/deferred.js";
 import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
-import { type DirectoryLock, lockWithSocket } from "./directory-lock.js";
-import { lockWithAbstractSocket, lockWithPipe } from "./named-lock.js";
+import { lockOnMachine, type MachineLock } from "./machine-lock.js";
 
 const FILE = "occupant";
 /** A link is refused, because it may lead to any file that this process can write. */
@@ -36,7 +40,7 @@ const READ = constants.O_RDONLY | constants.O_NOFOLLOW;
 const TOUCH = process.platform === "win32" ? constants.O_RDWR : READ;
 const REPLACE = constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC | constants.O_NOFOLLOW;
 const CREATE = constants.O_WRONLY | constants.O_CREAT | constants.O_EXCL;
-/** Enough for a boot id, a random number and the name of a machine. */
+/** Enough for a scope, a random number, the name of a machine and a mark, each on a line. */
 const NAME_BYTES_MAX = 1_024;
 
 /**
@@ -76,20 +80,14 @@ export class Occupancy {
   readonly lost = this.#lost.promise;
   readonly #file: OccupantFile;
   readonly #name: string;
-  readonly #lock: DirectoryLock | undefined;
+  readonly #lock: MachineLock;
   readonly #freshMs: number;
   readonly #timer: NodeJS.Timeout;
   #seen = now();
   #looking: Promise<void> | undefined;
   #error: NodeError | undefined;
 
-  private constructor(
-    file: OccupantFile,
-    name: string,
-    lock: DirectoryLock | undefined,
-    times: OccupancyTimes,
-    problems: Problems,
-  ) {
+  private constructor(file: OccupantFile, name: string, lock: MachineLock, times: OccupancyTimes, problems: Problems) {
     this.#file = file;
     this.#name = name;
     this.#lock = lock;
@@ -110,16 +108,15 @@ export class Occupancy {
     confined?: LocalDisk,
   ): Promise<Occupancy> {
     const file = { disk: confined ?? nodeDisk, directory, path: join(directory, FILE) };
-    const { boot, found } = await lockOf(directory, confined);
-    if (found === "held") throw inUse(directory, "A node");
-    const lock = found === "unsupported" ? undefined : found;
+    const lock = await lockOnMachine(directory, confined);
+    if (lock === "held") throw inUse(directory, "A node");
     try {
-      const name = [boot, randomBytes(16).toString("hex"), hostname()].join("\n");
-      await moveIn(file, name, { ...times, ...(lock === undefined ? {} : { boot }) });
-      await lock?.removeOthers?.();
+      const name = [lock.scope, randomBytes(16).toString("hex"), hostname(), lock.mark].join("\n");
+      await moveIn(file, name, lock, times);
+      await lock.removeOthers?.();
       return new Occupancy(file, name, lock, times, problems);
     } catch (cause) {
-      await lock?.release().catch(() => {}); // The first error says why.
+      await lock.release().catch(() => {}); // The first error says why.
       throw cause;
     }
   }
@@ -157,7 +154,7 @@ export class Occupancy {
       const found = await look(this.#file).catch(() => undefined);
       if (found?.name === this.#name) await disk.remove(path).catch(unlessMissing);
     } finally {
-      await this.#lock?.release();
+      await this.#lock.release();
     }
   }
 
@@ -180,27 +177,11 @@ export class Occupancy {
   }
 }
 
-/** @returns the lock, and an id that all processes share for which this lock decides. */
-async function lockOf(directory: string, confined: LocalDisk | undefined) {
-  const boot = await bootId();
-  if (process.platform === "win32") return { boot, found: await lockWithPipe(directory) };
-  if (process.platform === "linux" && confined !== undefined) {
-    // Each network namespace has abstract sockets of its own, so it counts as another machine.
-    const network = await readlink("/proc/self/ns/net").catch(() => randomBytes(16).toString("hex"));
-    return { boot: `${boot} ${network}`, found: await lockWithAbstractSocket(await confined.status(directory)) };
-  }
-  const machine = createHash("sha256").update(boot).digest("hex").slice(0, 8);
-  return { boot, found: await lockWithSocket(directory, machine) };
-}
-
-/**
- * @param options.boot - The boot id of this machine, if the lock shows that no other node runs on
- *   it.
- */
 async function moveIn(
   file: OccupantFile,
   name: string,
-  { boot, watchMs, settleMs }: OccupancyTimes & { readonly boot?: string },
+  lock: MachineLock,
+  { watchMs, settleMs }: OccupancyTimes,
 ): Promise<void> {
   const { directory } = file;
   for (;;) {
@@ -209,7 +190,9 @@ async function moveIn(
       if (await create(file, name)) return;
       continue; // Another machine was faster.
     }
-    const isDead = boot !== undefined && before.name.startsWith(`${boot}\n`);
+    const [scope = "", , , mark = ""] = before.name.split("\n");
+    if (lock.isAlive(scope, mark)) throw inUse(directory, "A node");
+    const isDead = scope === lock.scope;
     if (!isDead) {
       const isTouched = (seen?: Seen) => seen?.name !== before.name || seen.touchedMs !== before.touchedMs;
       const after = await watch(file, watchMs, isTouched);
@@ -249,7 +232,7 @@ async function look({ disk, path }: OccupantFile, own?: string): Promise<Seen | 
     const { mtimeMs: touchedMs } = await handle.stat();
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(NAME_BYTES_MAX), 0, NAME_BYTES_MAX, 0);
     const name = buffer.toString("utf8", 0, bytesRead);
-    if (name === own) await handle.utimes(new Date(), new Date());
+    if (name === own) await handle.utimes(timeOfDayMs() / 1_000, timeOfDayMs() / 1_000);
     return { touchedMs, name };
   } catch (error) {
     return unlessMissing(error); // A network file system can lose a file that is open.
@@ -278,19 +261,8 @@ async function write({ disk, path }: OccupantFile, name: string, flags: number):
   }
 }
 
-/** Identifies this machine until it restarts. All its containers get the same id. */
-async function bootId(): Promise<string> {
-  try {
-    return (await readFile("/proc/sys/kernel/random/boot_id", "utf8")).trim();
-  } catch {
-    // Only Linux has containers that share a kernel. If Linux hides the id, as in a sandbox, this
-    // process counts as a machine of its own.
-    return process.platform === "linux" ? randomBytes(16).toString("hex") : hostname();
-  }
-}
-
 function now(): { readonly wall: number; readonly monotonic: number } {
-  return { wall: Date.now(), monotonic: performance.now() };
+  return { wall: timeOfDayMs(), monotonic: performance.now() };
 }
 
 function inUse(directory: string, who: string): NodeError {
