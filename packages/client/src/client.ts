@@ -110,7 +110,7 @@ export class ServiceClient implements ProvingClient {
   constructor(options: ConnectOptions, platform: Platform) {
     if (options.attested && !platform.attests) throw malformed("`attested` needs Node.js");
     if (fieldsOf(options).as !== undefined) throw malformed(NO_NAMES);
-    this.#clock = options.clock ?? systemClock;
+    this.#clock = options.clock ?? platform.clock ?? systemClock;
     const random = options.random ?? systemRandom;
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
     this.#readNumber = options.numbers === "exact" ? exactNumber : plainNumber;

@@ -3,12 +3,14 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
+import { performance } from "node:perf_hooks";
+import { clearTimeout, setTimeout } from "node:timers";
 import type { VerifiedProof } from "@sealane/client";
 import type { Publisher, Round } from "@sealane/operate";
 import type { VerifyOptions } from "@sealane/verify";
 import type { WitnessPolicy } from "@sealane/verify/parts";
 import { errorCode, errorMessage, safeText } from "@sealane/wire";
+import { pause } from "./clocks.js";
 import { atIdleEnd } from "./idle-end.js";
 import { TIMER_MS_MAX } from "./in-time.js";
 import { listener } from "./listener.js";
@@ -160,7 +162,7 @@ export class Checkpoints {
   async #openPublisher(): Promise<Publisher> {
     const { openLocalPublisher } = await import("@sealane/operate/in-folder/internal");
     const [ledger, stateDir] = [this.#folder, join(this.#folder, "publisher")];
-    for (const untilMs = performance.now() + IN_USE_MS_MAX; ; await delay(IN_USE_PAUSE_MS)) {
+    for (const untilMs = performance.now() + IN_USE_MS_MAX; ; await pause(IN_USE_PAUSE_MS)) {
       const isNew = !existsSync(join(stateDir, "log.private.key"));
       const { origin = isNew ? `sealane/${randomBytes(8).toString("hex")}` : undefined } = this.#options;
       try {

@@ -9,7 +9,9 @@ export type FolderErrorCode =
   /** The folder has a node with ports, which needs `connect`, or it has other files. */
   | "not-embedded"
   /** The folder holds no ledger, or no longer the one that was opened. Check the path. */
-  | "no-ledger";
+  | "no-ledger"
+  /** Another process holds the folder, and one of the two cannot use sockets. End the holder. */
+  | "unreachable";
 
 export class FolderError extends CodedError<FolderErrorCode> {
   override readonly name = "FolderError";

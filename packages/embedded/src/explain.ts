@@ -39,7 +39,7 @@ export function explainCall(folder: string, error: ClientError): ClientError {
 export function unusable(folder: string, error: unknown): ClientError {
   const cause = explainOpen(folder, error);
   const code = errorCode(cause);
-  const isOwn = code === "no-ledger" || code === "other-app" || code === "not-embedded";
+  const isOwn = code === "no-ledger" || code === "other-app" || code === "not-embedded" || code === "unreachable";
   return new ClientError(isOwn ? code : "storage-failed", errorMessage(cause), { retryable: false, cause });
 }
 

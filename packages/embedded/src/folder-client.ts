@@ -10,13 +10,14 @@ import type {
   VerifiedReceipt,
 } from "@sealane/client";
 import { ClientError, ServiceClient, TIMEOUT_MS_DEFAULT } from "@sealane/client/platform";
-import { errorMessage } from "@sealane/wire";
-import { Access } from "./access.js";
+import { errorMessage, fieldsOf } from "@sealane/wire";
+import { Access, type HoldingOptions } from "./access.js";
 import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
+import { BACK_MS_MAX, warnOfEarlierClock } from "./clocks.js";
 import { explainOpen, unusable } from "./explain.js";
-import type { HolderOptions } from "./holder.js";
 import { inTime } from "./in-time.js";
 import { untilMigrated } from "./migrated.js";
+import { removeTemporary } from "./temporary.js";
 
 /** Unless the program has set a limit, its own process may load a large ledger for this long. */
 const LOAD_MS_DEFAULT = 600_000;
@@ -31,6 +32,7 @@ export class FolderClient extends ServiceClient {
   readonly #path: string;
   readonly #timeoutMs: number;
   #checkpoints: Checkpoints | undefined;
+  #isTemporary = false;
   #closing: Promise<void> | undefined;
 
   private constructor(options: ConnectOptions, access: Access) {
@@ -42,7 +44,7 @@ export class FolderClient extends ServiceClient {
 
   static async open(
     options: ConnectOptions,
-    holding: HolderOptions,
+    holding: HoldingOptions,
     given: CheckpointOptions | undefined,
   ): Promise<FolderClient> {
     const access: Access = new Access({ ...holding, confirmed: () => client.confirmed });
@@ -51,11 +53,14 @@ export class FolderClient extends ServiceClient {
     try {
       await client.#reach(options.timeoutMs === undefined);
       if (holding.app !== undefined) await untilMigrated(client, holding.app, client.#timeoutMs);
+      if (holding.clock !== undefined) await client.#checkClock(holding.clock);
     } catch (cause) {
       await client.#release(CLEAN_UP_MS).catch(() => {}); // The first error says why.
       throw explainOpen(holding.folder, cause);
     }
     client.#checkpoints = checkpoints;
+    client.#isTemporary = holding.isTemporary;
+    access.isOpen = true;
     checkpoints?.start();
     return client;
   }
@@ -75,7 +80,7 @@ export class FolderClient extends ServiceClient {
   // This client also has a folder to give up, which takes time.
   // oxlint-disable-next-line typescript/no-misused-promises
   override close(): Promise<void> {
-    this.#closing ??= this.#close();
+    this.#closing ??= this.#close().finally(() => this.#isTemporary && removeTemporary(this.#path));
     return this.#closing;
   }
 
@@ -89,12 +94,19 @@ export class FolderClient extends ServiceClient {
     const late = (): ClientError =>
       this.#access.isLoading
         ? timeout(`${this.#path} has not opened in ${limitMs} ms. Check its disk, or raise timeoutMs`)
-        : timeout(`another process holds ${this.#path}, and has not answered in ${limitMs} ms. It may be suspended`);
+        : timeout(
+            `another process holds ${this.#path}, and has not answered in ${limitMs} ms. It may be suspended, or in a container whose sockets this one cannot reach`,
+          );
     await inTime(reached, limitMs, late).catch((error: unknown) => {
       if (!mayLoadLong || !this.#access.isLoading) throw error;
       limitMs = LOAD_MS_DEFAULT;
       return inTime(reached, limitMs - this.#timeoutMs, late);
     });
+  }
+
+  async #checkClock(clock: () => number): Promise<void> {
+    const aheadMs = Number(fieldsOf(await this.call("GET /node/time")).aheadMs);
+    if (aheadMs > BACK_MS_MAX) warnOfEarlierClock(clock(), clock() + aheadMs);
   }
 
   async #readCertificate(): Promise<void> {

@@ -1,61 +1,70 @@
 /** The process that holds a folder runs its node, for itself and for all other processes. */
-import { randomBytes } from "node:crypto";
-import { chmod, lstat, mkdir, rename, unlink } from "node:fs/promises";
 import { createServer, type Server, type Socket } from "node:net";
-import { join } from "node:path";
-import type { Socket as Link, SocketHandlers } from "@sealane/client/platform";
+import { clearTimeout, setTimeout } from "node:timers";
+import type { SocketHandlers } from "@sealane/client/platform";
 import type { App, NodeEvent } from "@sealane/node";
-import { type EmbeddedNode, type OpenSession, startEmbeddedNode } from "@sealane/node/embedded";
-import { errorCode, fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
+import { type EmbeddedNode, type OpenSession, type SessionLink, startEmbeddedNode } from "@sealane/node/embedded";
+import { fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
+import { newSecret, openDoor } from "./door.js";
 import { naming } from "./naming.js";
-import { GUESTS, receive, SOCKET, send, VERSION, versionOf, withAddresses } from "./pipe.js";
+import { type Admitted, neighbours, type OwnHolder } from "./neighbours.js";
+import { Pipe } from "./pipe.js";
+import { versionOf } from "./version.js";
 
 /** A guest has stopped reading when this many bytes wait for it. */
 const UNSENT_BYTES_MAX = 256 * 1024;
 const GUESTS_MAX = 1_024;
+/** A connection that has not proven the secret by then loses its place. */
+const GREETING_MS_MAX = 10_000;
 
 export interface HolderOptions {
   readonly folder: string;
   readonly app: App | undefined;
+  readonly clock: (() => number) | undefined;
   readonly isVisitor: boolean;
+  /** Nobody else knows such a folder, so it gets no guests. */
+  readonly isTemporary: boolean;
   /** Whether a folder without a ledger gets one. */
   readonly create: boolean;
   readonly observer: ((event: NodeEvent) => void) | undefined;
 }
 
-export class Holder {
+export class Holder implements OwnHolder {
   /** Resolves when the folder is free again. */
   readonly ended: Promise<void>;
   /** Whether it has stopped so that a program with another application can hold the folder. */
   hasGivenWay = false;
   readonly #options: HolderOptions;
   readonly #node: EmbeddedNode;
-  readonly #server: Server = createServer((socket) => this.#handleGuest(socket)).unref();
+  readonly #version: string;
+  readonly #secret = newSecret();
   readonly #guests = new Set<Socket>();
-  #socketInode: bigint | undefined;
+  #server: Server | undefined;
+  #closeDoor = async (): Promise<void> => {};
   #stopping: Promise<void> | undefined;
 
   private constructor(options: HolderOptions, node: EmbeddedNode) {
     this.#options = options;
     this.#node = node;
-    this.#server.maxConnections = GUESTS_MAX;
+    this.#version = versionOf(node.app, options.clock !== undefined);
     // After a failure, the next call starts a node again, and reports what is still wrong.
     this.ended = node.closed
       .catch(() => {})
       .then(() => {
-        this.#server.close();
+        neighbours().holders.delete(this.#secret);
+        this.#server?.close();
         for (const guest of this.#guests) guest.destroy();
       });
   }
 
   /** @throws NodeError `data-dir-in-use` if another process is faster. */
   static async start(options: HolderOptions, signal: AbortSignal): Promise<Holder> {
-    const { folder, app, isVisitor, create, observer } = options;
-    if (create) await mkdir(folder, { recursive: true, mode: 0o700 }).catch(() => {}); // The node says what is wrong.
+    const { folder, app, clock, isVisitor, isTemporary, create, observer } = options;
     const given = { dataDir: folder, app: app ?? (isVisitor ? "unknown" : undefined), naming, create, signal } as const;
-    const holder = new Holder(options, await startEmbeddedNode({ ...given, ...(observer && { observer }) }));
+    const node = await startEmbeddedNode({ ...given, clock, isTemporary, ...(observer && { observer }) });
+    const holder = new Holder(options, node);
     try {
-      await holder.#listen();
+      if (!isTemporary) await holder.#listen();
       return holder;
     } catch (cause) {
       await holder.stop().catch(() => {}); // The first error says why.
@@ -63,16 +72,10 @@ export class Holder {
     }
   }
 
-  /** Opens a session for a client in this process. @returns undefined if the node is stopping. */
-  link(handlers: SocketHandlers): Link | undefined {
-    if (this.#stopping !== undefined) return undefined;
-    const session = this.#node.openSession({
-      send: handlers.received,
-      end: () => handlers.closed({ isRefusal: false }),
-    });
-    if (session === undefined) return undefined;
-    handlers.opened(this.#node.lastCommit);
-    return { send: session.handleMessage, close: session.handleClosed };
+  admit(wanted: string | undefined, handlers: SocketHandlers): Admitted | undefined {
+    const link = { send: handlers.received, end: () => handlers.closed({ isRefusal: false }) };
+    const session = this.#openSession(wanted, link);
+    return session && { link: { send: session.handleMessage, close: session.handleClosed }, ...this.#welcome };
   }
 
   /** @throws NodeError if the node could not save its state. */
@@ -81,39 +84,31 @@ export class Holder {
     return this.#stopping;
   }
 
+  get #welcome(): Omit<Admitted, "link"> {
+    return { app: this.#version, lastCommit: this.#node.lastCommit };
+  }
+
   async #stop(): Promise<void> {
-    // Tools that copy a folder stumble over a socket. The name is ours only while we have the lock,
-    // and only if nobody has put another folder in this place.
-    const socket = join(this.#options.folder, GUESTS, SOCKET);
-    if (this.#server.listening && (await inodeOf(socket)) === this.#socketInode) await unlink(socket).catch(() => {});
+    await this.#closeDoor();
     await this.#node.stop();
     await this.ended;
     await this.#node.closed;
   }
 
-  /** Node.js removes the name of a server that closes. By then that name could be another's. */
   async #listen(): Promise<void> {
-    const guests = join(this.#options.folder, GUESTS);
-    await mkdir(guests, 0o700).catch((error: unknown) => {
-      if (errorCode(error) !== "EEXIST") throw error;
-    });
-    await chmod(guests, 0o700);
-    const own = randomBytes(8).toString("hex");
-    await withAddresses(this.#options.folder, async (addressOf) => {
-      // Without `exclusive`, workers of `node:cluster` would share one socket.
-      await new Promise<void>((resolve, reject) =>
-        this.#server.on("error", reject).listen({ path: addressOf(own), exclusive: true }, resolve),
-      );
-      if (addressOf(own) !== addressOf(SOCKET)) await rename(addressOf(own), addressOf(SOCKET));
-    });
-    this.#socketInode = await inodeOf(join(guests, SOCKET));
+    this.#server = createServer((socket) => this.#handleGuest(socket)).unref();
+    this.#server.maxConnections = GUESTS_MAX;
+    neighbours().holders.set(this.#secret, this);
+    this.#closeDoor = await openDoor(this.#options.folder, this.#secret, this.#server);
   }
 
   #handleGuest(socket: Socket): void {
     let session: OpenSession | undefined;
     this.#guests.add(socket);
+    const timer = setTimeout(() => socket.destroy(), GREETING_MS_MAX).unref();
     socket.unref().on("error", () => {}); // It also closes, and only that matters.
     socket.once("close", () => {
+      clearTimeout(timer);
       this.#guests.delete(socket);
       session?.handleClosed();
     });
@@ -123,27 +118,28 @@ export class Holder {
       session?.handleBlocked(isBlocked);
     };
     const reply = (message: Uint8Array): void => {
-      send(socket, message);
+      pipe.send(message);
       if (socket.writableLength > UNSENT_BYTES_MAX && !socket.isPaused()) setBlocked(true);
     };
-    receive(socket, (message) => {
-      if (session !== undefined) return session.handleMessage(message);
-      const app = versionOf(this.#node.app);
-      const { app: wanted = app } = fieldsOf(JSON.parse(fromUtf8(message)));
-      if (this.#options.isVisitor && wanted !== app) this.#giveWay();
-      if (this.#stopping === undefined) session = this.#node.openSession({ send: reply, end: () => socket.end() });
+    const welcome = (message: Uint8Array): void => {
+      clearTimeout(timer);
+      const { app: wanted } = fieldsOf(JSON.parse(fromUtf8(message)));
+      session = this.#openSession(wanted, { send: reply, end: () => socket.end() });
       if (session === undefined) socket.destroy();
-      else send(socket, utf8(JSON.stringify({ version: VERSION, app, lastCommit: this.#node.lastCommit })));
+      else pipe.send(utf8(JSON.stringify(this.#welcome)));
+    };
+    const pipe = new Pipe(socket, this.#secret, "holder", {
+      received: (message) => (session === undefined ? welcome(message) : session.handleMessage(message)),
     });
   }
 
-  /** A command such as `sealane console` must not keep the program of the folder from starting. */
-  #giveWay(): void {
-    this.hasGivenWay = true;
-    this.stop().catch(() => {}); // The next holder reports what is wrong.
+  /** @returns undefined if the node is stopping. */
+  #openSession(wanted: unknown, link: SessionLink): OpenSession | undefined {
+    // A command such as `sealane console` must not keep the program of the folder from starting.
+    if (this.#options.isVisitor && wanted !== undefined && wanted !== this.#version) {
+      this.hasGivenWay = true;
+      this.stop().catch(() => {}); // The next holder reports what is wrong.
+    }
+    return this.#stopping === undefined ? this.#node.openSession(link) : undefined;
   }
-}
-
-async function inodeOf(path: string): Promise<bigint | undefined> {
-  return (await lstat(path, { bigint: true }).catch(() => undefined))?.ino;
 }

@@ -1,4 +1,5 @@
 /** Puts a limit on a wait that cannot be ended, such as one for a disk. */
+import { clearTimeout, setTimeout } from "node:timers";
 
 /** A longer delay would make Node.js fire a timer at once. */
 export const TIMER_MS_MAX = 2 ** 31 - 1;

@@ -1,11 +1,12 @@
 /**
  * A folder has no other node that could take over, so `open` reports what is wrong with migrations.
  */
-import { setTimeout as delay } from "node:timers/promises";
+import { performance } from "node:perf_hooks";
 import type { Client } from "@sealane/client";
 import { ClientError } from "@sealane/client/platform";
 import type { App } from "@sealane/node";
 import { parseUpgradeState } from "@sealane/wire/api";
+import { pause } from "./clocks.js";
 import { FolderError } from "./errors.js";
 
 const LOOK_EVERY_MS = 10;
@@ -17,7 +18,7 @@ const LOOK_EVERY_MS = 10;
  */
 export async function untilMigrated(client: Client, { migrations }: App, timeoutMs: number): Promise<void> {
   let last = { committed: "", atMs: 0 };
-  for (; ; await delay(LOOK_EVERY_MS)) {
+  for (; ; await pause(LOOK_EVERY_MS)) {
     const {
       migrations: done,
       current,

@@ -4,10 +4,13 @@ import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ApplicationClient, ConnectOptions, NamedCaller, ProvingClient } from "@sealane/client";
 import type { App, NodeEvent } from "@sealane/node";
+import { fieldsOf } from "@sealane/wire";
 import type { CheckpointOptions } from "./checkpoints.js";
+import { checkedClock } from "./clocks.js";
 import { FolderClient } from "./folder-client.js";
 import { listener } from "./listener.js";
 import { headersFor } from "./naming.js";
+import { makeTemporary, removeTemporary } from "./temporary.js";
 
 export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers" | "gather"> {
   /**
@@ -18,6 +21,11 @@ export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs
   readonly as?: NamedCaller | undefined;
   /** Gets time stamps or signatures of witnesses for the ledger, and puts them into proofs. */
   readonly checkpoints?: CheckpointOptions | undefined;
+  /**
+   * For tests: the time that each change gets, as a `Date` or in ms since 1970. It may jump ahead.
+   * The time of a ledger never goes back, so never give a clock to one that you keep.
+   */
+  readonly clock?: (() => number | Date) | undefined;
   /** With false, a folder without a ledger gets none, and `open` fails with `no-ledger`. */
   readonly create?: boolean | undefined;
   /** Hears what the node does while this process holds the folder, such as why a handler failed. */
@@ -28,6 +36,8 @@ export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs
    */
   readonly visit?: boolean | undefined;
 }
+
+export type TemporaryOptions = Omit<OpenOptions, "create" | "visit">;
 
 /** The client that `connect` returns, but you can wait for its `close`. */
 export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
@@ -42,13 +52,13 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
     close(): Promise<void>;
   };
 
-const NAMES = ["app", "as", "checkpoints", "create", "observer", "visit", "numbers", "timeoutMs", "headers", "gather"];
+const NAMES = ["app", "as", "checkpoints", "clock", "observer", "numbers", "timeoutMs", "headers", "gather"];
 
 /**
  * Opens the ledger in a folder. If the folder has no ledger, this creates one. Several processes of
- * one machine may open it at the same time.
- * @throws an error with the `code` `other-app`, `not-embedded`, `no-ledger`, `migration-failed` or
- * `timeout`, or that of a node which cannot start.
+ * one machine may open it at the same time. Within one process, the latest `app` runs.
+ * @throws an error with the `code` `other-app`, `not-embedded`, `no-ledger`, `migration-failed`,
+ * `unreachable` or `timeout`, or that of a node which cannot start.
  * @example
  * const ledger = await open("./ledger", { as: "ada" });
  * await ledger.put("invoice-1", { total: 900 });
@@ -61,16 +71,47 @@ export function open<A extends App>(
 ): Promise<Embedded<ApplicationClient<A>>>;
 export function open(folder: string | URL, options?: OpenOptions): Promise<Embedded<ProvingClient>>;
 export async function open(folder: string | URL, options: OpenOptions = {}): Promise<Embedded<ProvingClient>> {
-  const unknown = Object.keys(options).find((name) => !NAMES.includes(name));
-  if (unknown !== undefined) throw new TypeError(`open has no option "${unknown}". It has ${NAMES.join(", ")}`);
-  const given = folder instanceof URL ? fileURLToPath(folder) : folder;
+  const start = checked("open", options, [...NAMES, "create", "visit"]);
+  // Jest gives a test its own classes, so `instanceof` would fail.
+  const given = typeof fieldsOf(folder).href === "string" ? fileURLToPath(folder) : folder;
   if (typeof given !== "string" || given === "") throw new TypeError("open needs the path of a folder");
-  if (/^~(\/|$)/.test(given)) throw new TypeError("only a shell knows what ~ means. Use `homedir` of node:os");
-  const { app, as, checkpoints, create = true, observer, visit = false, headers, ...rest } = options;
+  if (/^~([/\\]|$)/.test(given)) throw new TypeError("only a shell knows what ~ means. Use `homedir` of node:os");
+  return start(resolve(given), false);
+}
+
+/**
+ * Opens a new ledger for a test, and removes it at `close`. It has real keys and gives real proofs.
+ * It starts quickly, because it syncs no file and has no keys for backups.
+ * @example
+ * const ledger = await openTemporary({ clock: () => new Date("2030-01-31T12:00Z") });
+ * await ledger.put("invoice-1", { total: 900 });
+ * await ledger.close();
+ */
+export function openTemporary<A extends App>(
+  options: TemporaryOptions & { readonly app: A },
+): Promise<Embedded<ApplicationClient<A>>>;
+export function openTemporary(options?: TemporaryOptions): Promise<Embedded<ProvingClient>>;
+export async function openTemporary(options: TemporaryOptions = {}): Promise<Embedded<ProvingClient>> {
+  if (typeof options !== "object") throw new TypeError("openTemporary takes no folder, only options");
+  const start = checked("openTemporary", options, NAMES);
+  const folder = await makeTemporary();
+  return start(folder, true).catch(async (cause: unknown) => {
+    await removeTemporary(folder).catch(() => {}); // The first error says why.
+    throw cause;
+  });
+}
+
+/** @returns a function that opens a folder with these options. @throws {TypeError} */
+function checked(name: string, options: OpenOptions, names: readonly string[]) {
+  const unknown = Object.keys(options).find((option) => !names.includes(option));
+  if (unknown !== undefined) throw new TypeError(`${name} has no option "${unknown}". It has ${names.join(", ")}`);
+  const { app, as, checkpoints, clock, create = true, observer, visit = false, headers, ...rest } = options;
   if (app !== undefined && !Array.isArray(app?.routes)) throw new TypeError('"app" must come from `defineApp`');
   if (typeof create !== "boolean") throw new TypeError('"create" must be true or false');
   const named = as === undefined ? undefined : headersFor(as);
   const settings = { ...rest, urls: [], headers: named ? () => ({ ...headers?.(), ...named }) : headers };
-  const holding = { app, isVisitor: visit, create, observer: observer && listener("observer", observer) };
-  return FolderClient.open(settings, { folder: resolve(given), ...holding }, checkpoints);
+  const time = { givenClock: clock, clock: clock === undefined ? undefined : checkedClock(clock) };
+  const holding = { app, ...time, isVisitor: visit, create, observer: observer && listener("observer", observer) };
+  return (folder: string, isTemporary: boolean) =>
+    FolderClient.open(settings, { folder, isTemporary, ...holding }, checkpoints);
 }

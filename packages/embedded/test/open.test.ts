@@ -10,7 +10,7 @@ import { verify } from "@sealane/verify";
 import { expect, onTestFinished, test } from "vitest";
 import { vote } from "../../node/src/host/vote.js";
 import { open as openFolder } from "../src/index.js";
-import { newFolder } from "./support.js";
+import { newFolder, overSockets } from "./support.js";
 
 const ANY_PORT = { node: { host: "127.0.0.1", port: 0 }, api: { host: "127.0.0.1", port: 0 } };
 const notes = map("notes", { key: utf8Text, value: json((value) => value) });
@@ -53,22 +53,26 @@ test("a proof names the caller as the program's word, and the folder is private"
   expect((await (await open(folder)).get("invoice-1")).value).toEqual({ total: 900 });
 });
 
-test("a guest shares the folder, watches it, and takes it over, also at a long path", async () => {
-  const folder = await newFolder("x".repeat(120));
-  await mkdir(folder, { mode: 0o755 });
-  const [first, second] = await Promise.all([open(folder), open(folder)]);
-  expect((await stat(join(folder, "guests"))).mode & 0o777).toBe(0o700);
-  const guest = await open(folder);
-  const news = guest.changes({ watch: true });
-  await guest.put("large", "x".repeat(900_000));
-  const writes = Array.from({ length: 200 }, (_, index) => guest.put(`k${index}`, index));
-  await Promise.all([first.close(), second.close(), ...writes]);
-  const keys = [];
-  for await (const { writes } of news) if (keys.push(writes[0][0]) === 201) break;
-  expect(new Set(keys).size).toBe(201);
-  const reads = await Promise.all(Array.from({ length: 20 }, async () => (await open(folder)).get("large")));
-  expect(reads.every(({ value }) => value.length === 900_000)).toBe(true);
-});
+test.each(["over a socket", "directly"])(
+  "a guest shares the folder %s, watches it, and takes it over, also at a long path",
+  async (way) => {
+    if (way === "over a socket") overSockets();
+    const folder = await newFolder("x".repeat(120));
+    await mkdir(folder, { mode: 0o755 });
+    const [first, second] = await Promise.all([open(folder), open(folder)]);
+    expect((await stat(join(folder, "guests"))).mode & 0o777).toBe(0o700);
+    const guest = await open(folder);
+    const news = guest.changes({ watch: true });
+    await guest.put("large", "x".repeat(900_000));
+    const writes = Array.from({ length: 200 }, (_, index) => guest.put(`k${index}`, index));
+    await Promise.all([first.close(), second.close(), ...writes]);
+    const keys = [];
+    for await (const { writes } of news) if (keys.push(writes[0][0]) === 201) break;
+    expect(new Set(keys).size).toBe(201);
+    const reads = await Promise.all(Array.from({ length: 20 }, async () => (await open(folder)).get("large")));
+    expect(reads.every(({ value }) => value.length === 900_000)).toBe(true);
+  },
+);
 
 test("the rules of an application see the name and the roles", async () => {
   const ledger = await open(await newFolder(), { app });
@@ -83,27 +87,32 @@ test("the rules of an application see the name and the roles", async () => {
     await expect(ledger.call("PUT /notes/:id", { params, as })).rejects.toMatchObject({ code: "malformed" });
 });
 
-test("another application is refused, and a visitor gives way to the right one", async () => {
-  const folder = await newFolder();
-  await (await open(folder)).close(); // Records may get an application later.
-  const migrated = defineApp({
-    name: "notes",
-    endpoints,
-    migrations: [migration("nothing", { map: notes, each() {} })],
-  });
-  const holder = await open(folder, { app: migrated, as: clerk });
-  await holder.call("PUT /notes/1");
-  for (const options of [{}, { app }]) await expect(open(folder, options)).rejects.toMatchObject({ code: "other-app" });
-  await holder.close();
-  await expect(open(folder)).rejects.toMatchObject({ code: "other-app" });
+test.each(["over a socket", "directly"])(
+  "another application is refused %s, and a visitor gives way to the right one",
+  async (way) => {
+    if (way === "over a socket") overSockets();
+    const folder = await newFolder();
+    await (await open(folder)).close(); // Records may get an application later.
+    const migrated = defineApp({
+      name: "notes",
+      endpoints,
+      migrations: [migration("nothing", { map: notes, each() {} })],
+    });
+    const holder = await open(folder, { app: migrated, as: clerk });
+    await holder.call("PUT /notes/1");
+    for (const options of [{}, { app }])
+      await expect(open(folder, options)).rejects.toMatchObject({ code: "other-app" });
+    await holder.close();
+    await expect(open(folder)).rejects.toMatchObject({ code: "other-app" });
 
-  const visitor = await open(folder, { visit: true, as: clerk });
-  const subject = { endpoint: "/node/maps/notes/history?key=1" };
-  expect((await visitor.proof(subject)).verdict.result).toBe("proven");
-  await expect(visitor.call("GET /notes/1")).rejects.toMatchObject({ code: "not-found" });
-  await open(folder, { app: migrated });
-  expect(await visitor.call("GET /notes/1")).toBe(clerk.id);
-});
+    const visitor = await open(folder, { visit: true, as: clerk });
+    const subject = { endpoint: "/node/maps/notes/history?key=1" };
+    expect((await visitor.proof(subject)).verdict.result).toBe("proven");
+    await expect(visitor.call("GET /notes/1")).rejects.toMatchObject({ code: "not-found" });
+    await open(folder, { app: migrated });
+    expect(await visitor.call("GET /notes/1")).toBe(clerk.id);
+  },
+);
 
 test("mistakes are refused before anything is made, and garbage ends only its own connection", async () => {
   const folder = await newFolder();

@@ -36,12 +36,12 @@ const HARMS = {
   "loses its keys": (folder) => remove(folder, "node.private.json"),
 };
 
-test.each(Object.keys(HARMS).flatMap((harm) => ["holder", "guest"].map((who) => [harm, who])))(
+test.each(Object.keys(HARMS).flatMap((harm) => ["holder", "guest", "neighbour"].map((who) => [harm, who])))(
   "when the folder %s, a %s confirms nothing more",
   async (harm, who) => {
     const folder = await newFolder();
-    const holder = await opened(folder);
-    const ledger = who === "guest" ? await opened(folder) : holder;
+    const holder = await open(folder);
+    const ledger = who === "holder" ? holder : await (who === "guest" ? opened : open)(folder);
     const { serviceCertificate } = ledger;
     await ledger.put("first", 1);
     copy(folder, `${folder}-older`);
@@ -177,9 +177,9 @@ test("an application that is named records does not pass for the default one", a
   const folder = await newFolder();
   const app = defineApp({ name: "records", endpoints: { "GET /own": read({ allow: everyone, handler: () => 1 }) } });
   const plain = await opened(folder);
-  await expect(open(folder, { app })).rejects.toMatchObject({ code: "other-app" });
-  await plain.close();
   const own = await opened(folder, { app });
+  expect(await own.call("GET /own")).toBe(1); // It has taken over, and is no guest of the default one.
+  await plain.close();
   await expect(open(folder)).rejects.toMatchObject({ code: "other-app" });
   await own.close();
   await expect(open(folder)).rejects.toMatchObject({ code: "other-app" });

@@ -1,8 +1,9 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { onTestFinished } from "vitest";
+import { onTestFinished, vi } from "vitest";
 import { open } from "../src/index.js";
+import { neighbours } from "../src/neighbours.js";
 
 /** @returns the path of a folder that does not exist yet. */
 export async function newFolder(name = "ledger"): Promise<string> {
@@ -11,11 +12,18 @@ export async function newFolder(name = "ledger"): Promise<string> {
   return join(dir, name);
 }
 
-/** Opens a ledger for one test, which may damage its folder. */
+/** Opens a ledger for one test, which may damage its folder. A guest uses the socket. */
 export async function opened(folder, options = {}) {
+  overSockets();
   const ledger = await open(folder, options);
   onTestFinished(() => ledger.close().catch(() => {}));
   return ledger;
+}
+
+/** Until the test ends, a guest in this process uses the socket, as one in another process does. */
+export function overSockets(): void {
+  const spy = vi.spyOn(neighbours().holders, "get").mockReturnValue(undefined);
+  onTestFinished(() => spy.mockRestore());
 }
 
 /** SEALANE_SEED chooses as many other ones. */

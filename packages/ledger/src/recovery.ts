@@ -5,10 +5,10 @@
 
 export { SIGNATURES_TABLE } from "./entry/signature-record.js";
 export { makeRecovery, type NewSecret, type ShareHolders } from "./recovery/make-recovery.js";
+export { readRecovery } from "./recovery/read-recovery.js";
 export {
   type RecoveredSecrets,
   type RecoveryRecords,
-  readRecovery,
   recoverSecrets,
 } from "./recovery/recover-secrets.js";
 export { HISTORICAL_SECRET_TABLE, RECOVERY_SHARES_TABLE, type RecoveryShares } from "./recovery/recovery-records.js";

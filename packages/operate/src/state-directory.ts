@@ -17,12 +17,13 @@ import {
 } from "@sealane/ledger/witness";
 import { type HeldDirectory, holdDirectory } from "@sealane/node/lock";
 import { errorCode, fieldsOf } from "@sealane/wire";
+import { isStrayFile } from "@sealane/wire/internal";
 import { OperateError } from "./errors.js";
 
 const VERSION = 1;
 const NAME_OPTIONS = { log: "origin", witness: "name" } as const;
 /** What the lock, a crash or a new volume leaves in a directory that still counts as empty. */
-const LEFT_OVER = /^(occupant$|lock\.|part-|lost\+found$)/;
+const LEFT_OVER = /^(occupant(\.lock)?$|lock\.|part-)/;
 
 export class StateDirectory<State> {
   readonly signer: NoteSigner;
@@ -48,7 +49,7 @@ export class StateDirectory<State> {
     const stateFile = join(path, stateName);
     const names = (await readdir(path).catch(unlessMissing)) ?? [];
     if (!names.includes(keyName)) {
-      const other = names.find((each) => each !== stateName && !LEFT_OVER.test(each));
+      const other = names.find((each) => each !== stateName && !LEFT_OVER.test(each) && !isStrayFile(each));
       if (other !== undefined)
         throw new OperateError(
           "bad-state",

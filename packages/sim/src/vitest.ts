@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import process from "node:process";
-import { safeLines, shellWord } from "@sealane/wire";
+import { safeLines } from "@sealane/wire";
 import { test } from "vitest";
 import { saveFailure } from "./files.js";
 import { type FailureSearch, findFailure } from "./simulation/find-failure.js";
@@ -14,6 +14,8 @@ export type {
   /** @deprecated Use `FailureSearch`. */
   FailureSearch as KitOptions,
 } from "./simulation/find-failure.js";
+
+import { userShell } from "@sealane/wire/internal";
 
 export interface SimulationTestOptions<Input, Output, State = unknown> extends FailureSearch<Input, Output, State> {
   /** The real time that the whole test may take. Default 600,000. */
@@ -46,7 +48,7 @@ export function simulationTest<Input, Output, State>(
     const saved = saveFailure(chosen, failure);
     // Vitest takes a regular expression.
     const pattern = name.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
-    const again = `SEALANE_SIM_RUN=${shellWord(saved.run)} npx vitest run -t ${shellWord(pattern)}`;
+    const again = `SEALANE_SIM_RUN=${userShell(process).word(saved.run)} npx vitest run -t ${userShell(process).word(pattern)}`;
     throw new Error(
       [
         safeLines(failure.message),

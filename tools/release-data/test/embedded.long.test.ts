@@ -5,11 +5,13 @@ import type { ProvingClient } from "@sealane/client";
 import { type Embedded, type OpenOptions, open } from "@sealane/embedded";
 import { need } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { expectReleasesApart } from "../../../packages/embedded/test/processes/holding.js";
+import { LINUX } from "../../../packages/embedded/test/processes/system.js";
 import { startAuthority } from "../src/authority.js";
 import { GATHERED, STAMPED, TRUSTING } from "../src/make-embedded.js";
 import { hasEmbedded } from "../src/programs.js";
 import type { Report } from "../src/report.js";
-import { dataOf, RELEASES } from "./support.js";
+import { dataOf, libraryOf, RELEASES } from "./support.js";
 import { expectVerdicts, todayIn } from "./today.js";
 
 async function openWhole(folder: string, report: Report, options: OpenOptions): Promise<Embedded<ProvingClient>> {
@@ -63,6 +65,11 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     expect(await readFile(at("ledger/log/checkpoint"), "utf8")).toMatch(/^example\.com\/embedded\n/);
     const kept = ["single.json", "gathered.json", "export.html"].flatMap((file) => ["--contains", file]);
     await command.run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json", ...kept);
+  });
+
+  test("is never held by that release and by today's at once", async () => {
+    const old = { ...LINUX, entry: await libraryOf(release) };
+    await Promise.all([expectReleasesApart(old, LINUX), expectReleasesApart(LINUX, old)]);
   });
 
   test("is restored whole from its backup", async () => {

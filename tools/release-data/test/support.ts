@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { connect } from "@sealane/client";
 import { Auditor } from "@sealane/client/auditor";
 import { verifyReceipt, webCrypto } from "@sealane/ledger/receipt";
@@ -44,6 +44,13 @@ export async function temporaryDir(): Promise<string> {
   const dir = await mkdtemp(join(tmpdir(), "sealane-release-"));
   onTestFinished(() => rm(dir, { recursive: true, force: true, maxRetries: 5 }));
   return dir;
+}
+
+/** @returns the URL of the libraries of a release, for another process. */
+export async function libraryOf(release: string): Promise<string> {
+  const dir = await temporaryDir();
+  await unpack(join(PACKAGE, release, "programs.json.br"), dir);
+  return pathToFileURL(join(dir, "library.mjs")).href;
 }
 
 export async function programsOf(release: string): Promise<Programs> {

@@ -4,6 +4,7 @@ import { readdir } from "node:fs/promises";
 import type { RestorePlan } from "@sealane/ledger/backup";
 import type { RestoreService } from "@sealane/node";
 import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
+import { isStrayFile } from "@sealane/wire/internal";
 import { type Command, Option } from "commander";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { CliError, usageError } from "../cli-error.js";
@@ -15,7 +16,6 @@ import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 import { serviceCertOption } from "./service-options.js";
 
 const OF_A_LEDGER = /^(node\.(private\.)?json|ledger|snapshots|(checkpoint|ledger)_\d.*)$/;
-const HARMLESS = /^(\.DS_Store|\.gitkeep|lost\+found)$/;
 
 interface RestoreFlags extends NodeFlags {
   readonly serviceCert: Input;
@@ -107,7 +107,7 @@ async function requireUnused({ dataDir, embedded }: RestoreFlags): Promise<void>
     if (errorCode(error) !== "ENOENT") throw error;
     return [];
   });
-  const used = names.find((name) => (embedded === true ? !HARMLESS.test(name) : OF_A_LEDGER.test(name)));
+  const used = names.find((name) => (embedded === true ? !isStrayFile(name) : OF_A_LEDGER.test(name)));
   if (used === undefined) return;
   const what = `${dataDir} already has ${safeText(used)}, so the restore may refuse it`;
   throw new CliError(`${what}. Choose a new --data-dir, unless you repeat an interrupted restore`);

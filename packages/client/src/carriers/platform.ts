@@ -1,5 +1,6 @@
 /** What the client needs from the platform that it runs on. `node/` and `browser/` provide it. */
 import type { NamedCaller } from "../call-options.js";
+import type { Clock } from "../clock.js";
 import type { ClientError, Distrust } from "../errors.js";
 
 export interface Socket {
@@ -34,6 +35,8 @@ export interface Platform {
   readonly fetch: Fetch;
   /** Calls back when all events of the current turn of the event loop have been handled. */
   readonly afterTurn: (callback: () => void) => void;
+  /** Default: the global timers, which the fake timers of a test would stop. */
+  readonly clock?: Clock;
   /**
    * Where the page of this program comes from. Requests may go there without TLS, because anyone
    * who could read them could also change the page.

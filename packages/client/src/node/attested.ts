@@ -3,10 +3,12 @@
  * request on each connection asks for the node's quote, and holds nothing of the caller. Only then
  * do `ws` and undici get the connection.
  */
+
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { isIP } from "node:net";
+import { clearTimeout, setTimeout } from "node:timers";
 import { type ConnectionOptions, connect, type TLSSocket } from "node:tls";
 import { fieldsOf, safeText } from "@sealane/wire";
 import type { Distrust } from "../errors.js";

@@ -1,6 +1,9 @@
 /** Connections in Node: `ws` for sessions, and undici for `fetch`. Both trust one certificate. */
+
 import { setMaxListeners } from "node:events";
 import type { Socket } from "node:net";
+import { performance } from "node:perf_hooks";
+import { setImmediate } from "node:timers";
 import { LAST_COMMIT, SESSION_PROTOCOL } from "@sealane/wire/session";
 import type { Agent, buildConnector } from "undici";
 import { WebSocket } from "ws";
@@ -9,6 +12,7 @@ import { malformed } from "../errors.js";
 import type { ConnectOptions } from "../interface.js";
 import { type AttestedConfig, connectAttested, unattested } from "./attested.js";
 import { checkHost, identityIn, trustIn } from "./certificates.js";
+import { realClock } from "./real-clock.js";
 import { SilenceWatch } from "./silence-watch.js";
 
 /** Enough for the proof of a value of 16 MiB. */
@@ -62,6 +66,7 @@ export function nodePlatform(options: ConnectOptions): Platform {
       return openSocket(tls, attested, urls.length > 1 || follow ? onSilent : undefined, url, handlers);
     },
     fetch,
+    clock: realClock,
     afterTurn: (callback) => void setImmediate(callback),
     distrust(error) {
       const found = distrust(error);

@@ -1,8 +1,8 @@
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { fakeNodeTimers } from "@sealane/tidy/fake-timers";
+import { beforeEach, expect, test, vi } from "vitest";
 import { SilenceWatch, TICK_MS } from "./silence-watch.js";
 
-beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+beforeEach(() => fakeNodeTimers());
 
 /** A socket that has just sent a message of this length. */
 function sent(bytes: number, openingMs = 0) {

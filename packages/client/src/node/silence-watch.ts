@@ -5,6 +5,7 @@
  *
  * It counts ticks and not time, so a client that was suspended does not blame the node.
  */
+import { clearInterval, setInterval } from "node:timers";
 
 export const TICK_MS = 100;
 /** After this many ticks without a byte from the node, the client sends a ping. */

@@ -7,6 +7,7 @@
 import {
   createCipheriv,
   createDecipheriv,
+  createECDH,
   createHash,
   createHmac,
   createPrivateKey,
@@ -52,6 +53,7 @@ import {
 } from "./suite-secrets.js";
 
 const OPENSSL_HASH: Readonly<Record<HashName, string>> = { "SHA-256": "sha256", "SHA-384": "sha384" };
+const OPENSSL_CURVE: Readonly<Record<Curve, string>> = { "P-256": "prime256v1", "P-384": "secp384r1" };
 
 const privateKeys = new PrivateKeys<KeyObject>("native");
 
@@ -79,10 +81,11 @@ export const nativeSuite: CryptoSuite = {
     const { curve, scalar, point } = decodePkcs8(pkcs8);
     // OpenSSL trusts the public key inside a file. So it gets only the private value here, and we
     // compare the public key that it derives.
-    const derived = keyPairFrom(curve, privateObject(encodePkcs8(curve, scalar))).publicKey.point;
+    const deriving = createECDH(OPENSSL_CURVE[curve]);
+    deriving.setPrivateKey(scalar);
+    const derived = plain(deriving.getPublicKey());
     checkOwnPoint(point, derived);
-    // OpenSSL exports a key in the form in which it was read. So it reads the key again, with the
-    // public key inside.
+    // OpenSSL exports a key in the form in which it was read, so the public key must be inside.
     const key = privateObject(encodePkcs8(curve, scalar, derived));
     scalar.fill(0);
     return keyPairFrom(curve, key);

@@ -6,7 +6,9 @@
  *
  * No file stays open, because a ledger has thousands of chunks.
  */
+
 import { basename, join } from "node:path";
+import { performance } from "node:perf_hooks";
 import { setTimeout as delay } from "node:timers/promises";
 import { errorCode } from "@sealane/wire";
 import { type ChunkName, parseChunkName } from "../chunks/chunk-name.js";

@@ -8,7 +8,8 @@ import { SINGLE_KEY } from "../entry/signature-record.js";
 import { Ledger } from "../log/ledger.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { makeRecovery } from "./make-recovery.js";
-import { olderSecrets, readRecovery, recoverSecrets } from "./recover-secrets.js";
+import { readRecovery } from "./read-recovery.js";
+import { olderSecrets, recoverSecrets } from "./recover-secrets.js";
 import { HISTORICAL_SECRET_TABLE, type HistoricalSecret, RECOVERY_SHARES_TABLE } from "./recovery-records.js";
 
 const V2 = view(2);

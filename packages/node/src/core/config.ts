@@ -5,6 +5,8 @@ import type { LogConfig } from "./state/config.js";
 
 export interface CoreConfig extends LogConfig {
   readonly app: App;
+  /** The time of day when the core is made, in ms since 1970. Default: that of the timers. */
+  readonly timeOfDayMs?: number;
   /** Checks the tokens of the application's callers. Without it, every token is refused. */
   readonly tokens?: TokenSignatures;
   /**

@@ -77,6 +77,7 @@ export class NodeCore {
       lastTime: () => lastTime(log.store.read("latest")),
       isAlone: () => log.replica.activeNodes.length === 1 && log.replica.activeNodes[0] === config.id,
     });
+    if (config.timeOfDayMs !== undefined) machine.handleClock(config.timeOfDayMs, nowMs);
     const tell = (event: LogEvent): void => outputs.later((atMs) => this.#features.tell(event, atMs));
     const log = new ReplicatedLog(config, { machine, outputs, tell }, nowMs);
     const held = new Holdings(config.id, config.timing.heartbeatMs, () => log.state.nodes);

@@ -1,10 +1,10 @@
+import { fakeNodeTimers } from "@sealane/tidy/fake-timers";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { clockWatch } from "./clock-watch.js";
 
 /** @param answers - What each other node says, in turn. */
 async function compare(...answers: (number | undefined)[][]): Promise<number[]> {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
+  fakeNodeTimers();
   const found: number[] = [];
   const watch = clockWatch({
     others: () => answers[0]?.map((_, index) => `${index}`) ?? [],
@@ -37,7 +37,7 @@ test("waits for the first answer, but not for ever", async () => {
 
 /** A watch of a node with two others, whose answers the test can change. */
 function watched(answers: (number | undefined)[], knowsPrimary: boolean) {
-  vi.useFakeTimers();
+  fakeNodeTimers();
   const found: number[] = [];
   const watch = clockWatch({
     others: () => ["0", "1"],
@@ -47,7 +47,6 @@ function watched(answers: (number | undefined)[], knowsPrimary: boolean) {
   });
   onTestFinished(() => {
     watch.stop();
-    vi.useRealTimers();
   });
   return { watch, found };
 }

@@ -2,6 +2,7 @@
  * Compares the clock of this machine with those of the other nodes. Every answer over HTTPS says
  * what time its sender has, so this needs no messages of its own.
  */
+import { clearTimeout, setTimeout } from "node:timers";
 import { ClockComparisons } from "../core/state/clock-comparisons.js";
 import type { MajorityTime } from "../core/state/ledger-clock.js";
 

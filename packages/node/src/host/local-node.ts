@@ -13,8 +13,6 @@ import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
-import { announceAddresses } from "./joining/announce-addresses.js";
-import { watchForFirstRelease } from "./joining/first-release.js";
 import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
@@ -25,8 +23,7 @@ import { Deferred } from "./shared/deferred.js";
 import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
 import type { NodeKeys } from "./shared/keyring.js";
 import type { Beginning, Site, Starter } from "./start/beginning.js";
-import { askAgain, becomeTrusted } from "./start/join.js";
-import { fetchAhead, resumeAhead } from "./start/skip-ahead.js";
+import type { WithPeers } from "./with-peers.js";
 
 /**
  * A trusted node that does not take part after this many `patienceMs` asks whether the service
@@ -34,7 +31,10 @@ import { fetchAhead, resumeAhead } from "./start/skip-ahead.js";
  */
 const JOINING_PATIENCES = 3;
 
-type Setup = Omit<Site, "record" | "signal">;
+interface Setup extends Omit<Site, "record" | "signal"> {
+  /** Missing in an embedded ledger. */
+  readonly peers?: WithPeers;
+}
 
 export class LocalNode implements RunningNode {
   readonly #ready = new Deferred<void>();
@@ -44,6 +44,7 @@ export class LocalNode implements RunningNode {
   readonly #startedMs = nowMs();
   readonly #site: Site;
   readonly #ports: NodePorts;
+  readonly #peers: WithPeers | undefined;
   readonly nodeId: NodeId;
   readonly nodeAddress: string;
   readonly apiAddress: string;
@@ -65,6 +66,7 @@ export class LocalNode implements RunningNode {
     const { signal } = this.#stopping;
     this.#site = { ...setup, record: new NodeRecord(setup.dataDir, ports.whereabouts), signal };
     this.#ports = ports;
+    this.#peers = setup.peers;
     ({ nodeId: this.nodeId, nodeAddress: this.nodeAddress, apiAddress: this.apiAddress } = ports.whereabouts);
     this.apiUrl = `https://${this.apiAddress}`;
     this.webAddress = ports.webAddress;
@@ -174,18 +176,21 @@ export class LocalNode implements RunningNode {
     }
     const host = new NodeHost(this.#site, this.#ports, beginning, this.#fail);
     this.#host = host;
-    host.onFarBehind = (wanted) => void this.#keepDirectory(this.#skipAhead(host, beginning, wanted)).catch(this.#fail);
     void host.ready.promise.then(this.#ready.resolve);
     void host.retired.promise.then(() => this.#noteRetired(host));
-    watchForFirstRelease(host, settings.observer).catch(this.#fail);
-    this.#catchUp(host).catch(this.#fail);
+    const peers = this.#peers;
+    if (peers !== undefined) {
+      host.onFarBehind = (wanted) =>
+        void this.#keepDirectory(this.#skipAhead(peers, host, beginning, wanted)).catch(this.#fail);
+      peers.watchForFirstRelease(host, settings.observer).catch(this.#fail);
+      this.#catchUp(peers, host).catch(this.#fail);
+    }
     const { type } = beginning.start;
     if (type === "new" || type === "recover") await this.ready;
     if (type === "resume" && host.state.phase === "retired") throw retiredError(this.nodeId);
     // This ends a recovery, or records where a node that comes back listens.
     if (type === "recover" || type === "resume") await host.noteKeyring();
-    if (type === "resume" && !settings.isEmbedded)
-      announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
+    if (type === "resume") peers?.announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
   }
 
   /**
@@ -193,7 +198,7 @@ export class LocalNode implements RunningNode {
    * after this node's last one, it starts over from a newer snapshot. It has never taken part then,
    * so nobody relies on its ledger (docs/spec/consensus.md §12).
    */
-  async #catchUp(host: NodeHost): Promise<void> {
+  async #catchUp({ askAgain, becomeTrusted }: WithPeers, host: NodeHost): Promise<void> {
     const { serviceCertificate, keyring } = host;
     const settled = new AbortController();
     const end = (): void => settled.abort();
@@ -214,7 +219,12 @@ export class LocalNode implements RunningNode {
   }
 
   /** Continues from a snapshot of another node, if there is one that helps. */
-  async #skipAhead(host: NodeHost, { snapshots }: Beginning, wanted: SkipAheadOutput): Promise<void> {
+  async #skipAhead(
+    { fetchAhead, resumeAhead }: WithPeers,
+    host: NodeHost,
+    { snapshots }: Beginning,
+    wanted: SkipAheadOutput,
+  ): Promise<void> {
     const fetched = await fetchAhead(this.#site, host, snapshots, wanted);
     const isRunning = this.#host === host && !this.#site.signal.aborted;
     if (fetched === undefined || !isRunning || fetched.name.seqno <= host.core.replication.lastSeqno) {

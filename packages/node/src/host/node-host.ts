@@ -5,6 +5,7 @@
  * carries out all outputs in their order.
  */
 
+import { clearTimeout, setImmediate, setTimeout } from "node:timers";
 import { pemEncode } from "@sealane/crypto";
 import type { Frame, FrameVerdict } from "@sealane/transport";
 import type { NodeState } from "@sealane/wire/api";
@@ -28,7 +29,7 @@ import type { Asker } from "./joining/node-client.js";
 import { pastEndpoint } from "./past/past-endpoint.js";
 import { PastHost } from "./past/past-host.js";
 import type { NodePorts } from "./ports.js";
-import { nowMs, sleepMeter } from "./shared/clock.js";
+import { nowMs, sleepMeter, timeOfDayMs } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
 import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
 import type { Beginning, Site } from "./start/beginning.js";
@@ -109,7 +110,7 @@ export class NodeHost {
       observer?.({ type: "disk", state, freeBytes, ...(lacksDescriptors && { lacksDescriptors }), atMs: nowMs() });
       this.handle({ type: "disk", state });
     });
-    this.handle({ type: "clock-compared", aheadMs: undefined });
+    if (site.settings.clock === undefined) this.handle({ type: "clock-compared", aheadMs: undefined });
     setImmediate(() => this.#compareClocks());
     this.#past = new PastHost(site, ledger, this);
     this.#pastEndpoint = pastEndpoint(this.#past.files, core, site.problems);
@@ -275,8 +276,10 @@ export class NodeHost {
    */
   #now(): number {
     const timerMs = nowMs();
-    const wallMs = Date.now();
-    if (Math.abs(wallMs - timerMs - this.#aheadMs) >= CLOCK_STEP_MS) {
+    const { clock } = this.#site.settings;
+    const wallMs = (clock ?? timeOfDayMs)();
+    if (clock !== undefined) this.core.handle({ type: "clock", wallMs }, timerMs);
+    else if (Math.abs(wallMs - timerMs - this.#aheadMs) >= CLOCK_STEP_MS) {
       this.#aheadMs = wallMs - timerMs;
       this.core.handle({ type: "clock", wallMs, sleptMs: this.#sleptMs() }, timerMs);
       this.core.handle({ type: "clock-compared", aheadMs: undefined }, timerMs);
@@ -287,6 +290,7 @@ export class NodeHost {
 
   /** A node that resumes knows the others at once, and should hear them before it can lead. */
   #compareClocks(): void {
+    if (this.#site.settings.clock !== undefined) return; // The core trusts a host that compares none.
     if (!this.#stopped && (this.#isReady || this.core.replication.activeNodes.includes(this.state.nodeId)))
       void this.#clocks.compare();
   }
@@ -302,7 +306,7 @@ export class NodeHost {
     if (this.#stopped) return;
     try {
       let timerMs = this.#now();
-      for (; this.core.hasWork(timerMs); timerMs = nowMs()) this.core.handle(WORK, timerMs);
+      for (; this.core.hasWork(timerMs); timerMs = this.#now()) this.core.handle(WORK, timerMs);
       this.core.handle({ type: "flush" }, timerMs);
       this.#dueMs = this.#carryOutAll();
       this.#wait();
@@ -407,7 +411,7 @@ export class NodeHost {
         break;
       case "ready":
         this.#isReady = true;
-        void this.#clocks.compare();
+        this.#compareClocks();
         this.#noteNodes();
         this.ready.resolve();
         break;

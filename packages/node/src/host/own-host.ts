@@ -1,4 +1,5 @@
 /** Lets the first member endorse the host at which a grown ledger now listens. */
+import { performance } from "node:perf_hooks";
 import { setTimeout as delay } from "node:timers/promises";
 import { utf8 } from "@sealane/wire";
 import type { ApiHandlers } from "./api/api-server.js";

@@ -1,26 +1,31 @@
 /** Starts an ordinary node that is alone in its service, and opens no port for it. */
+
+import type { Curve } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { formatAddress, safeText } from "@sealane/wire";
+import { isStrayFile } from "@sealane/wire/internal";
 import { type App, defineApp } from "../app/app.js";
 import { type Authenticator, everyone } from "../app/callers.js";
 import { recordsApp } from "../app/records-app.js";
+import { nodeIdOf } from "../core/state/identity.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
 import { nameInFolder, requireSameApp } from "./directory/growing.js";
 import type { Whereabouts } from "./directory/node-record.js";
 import { type HeldNode, keylessError, survey } from "./directory/survey.js";
+import { unsyncedDisk } from "./directory/unsynced-disk.js";
 import { LocalNode } from "./local-node.js";
 import { isOwnApp } from "./own-app.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { nowMs } from "./shared/clock.js";
+import { type EncryptionPair, newEncryptionPair } from "./shared/encryption-keys.js";
 import { NodeError } from "./shared/errors.js";
-import { newNodeKeys, readService } from "./shared/keyring.js";
+import { type NodeKeys, readService } from "./shared/keyring.js";
 import { Problems } from "./shared/problems.js";
 import type { Beginning, Site } from "./start/beginning.js";
 import { found } from "./start/found.js";
 import { type NodeOptions, type RestoreService, settingsOf } from "./start/options.js";
-import { restore } from "./start/recover.js";
 import { resume } from "./start/resume.js";
 
 /** Where `sealane start` listens by default. The node has these on record for the day it grows. */
@@ -30,7 +35,8 @@ const API = { host: "127.0.0.1", port: 8001 };
 const ALONE = { heartbeatMs: 1_000, upgradeAfterMs: 0 };
 /** With one of these, `survey` says what the folder is. */
 const OF_A_NODE = /^(embedded\.json|node\.(private\.)?json|ledger$)/;
-const HARMLESS = /^(\.DS_Store|\.gitkeep|lost\+found|occupant.*|lock\..*|guests)$/;
+/** A process has left these, or is founding a ledger right now. */
+const OF_A_START = /^(occupant.*|lock\..*|guests)$/;
 
 export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer" | "signal"> {
   /** With `unknown`, a folder of an application gets a stand-in without endpoints. */
@@ -41,6 +47,10 @@ export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer
   readonly create?: boolean;
   /** Fills a new folder from a backup. */
   readonly restoring?: RestoreService;
+  /** The time of day in ms since 1970, for a test. Default: the machine's clock. */
+  readonly clock?: (() => number) | undefined;
+  /** It is never backed up and never grows. So it gets no member or RSA key, and syncs nothing. */
+  readonly isTemporary?: boolean;
 }
 
 export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
@@ -56,10 +66,10 @@ export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
  * `startNode`.
  */
 export async function startEmbeddedNode(options: EmbeddedOptions): Promise<EmbeddedNode> {
-  const { naming, app: given, restoring, create = true, ...rest } = options;
+  const { naming, app: given, restoring, create = true, clock, isTemporary = false, ...rest } = options;
   if (typeof given === "object" && !isOwnApp(given))
     throw new TypeError('"app" must come from `defineApp` of the same copy of Sealane as `open`');
-  const dataDir = new DataDir(options.dataDir, options.observer);
+  const dataDir = new DataDir(options.dataDir, options.observer, undefined, isTemporary ? unsyncedDisk : undefined);
   // A backup must stay as it is. Other findings may come from a process that founds here right now.
   if (!(await dataDir.holdsNode())) {
     await survey(dataDir).catch((error: unknown) => {
@@ -76,11 +86,17 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     if (before !== undefined) requireSameApp(dataDir, before, app);
     const held = await heldIn(dataDir, restoring !== undefined);
     if (held === undefined && !create) throw noLedger(dataDir);
+    // A folder that has its keys already must also open on a disk that takes no further file.
+    if (!isTemporary) await dataDir.keepOutOfGit(held === undefined).catch(held && (() => {}));
     const curve = restoring === undefined ? "P-256" : readService(suite, restoring.serviceCertificate).curve;
-    const keys = held?.keys ?? newNodeKeys(suite, wrapping, curve);
+    const needsPairs = held === undefined && !isTemporary;
+    const [pair, memberPair] = needsPairs
+      ? await Promise.all([newEncryptionPair(), restoring ? undefined : newEncryptionPair()])
+      : [];
+    const keys = held?.keys ?? keysWith(curve, pair);
     // The owner of the folder may know why a handler has failed.
     const own = { ...rest, ...ALONE, app: forOwner(app, naming), observeTraffic: false, development: true };
-    const settings = { ...settingsOf({ ...own, service: { type: "new" } }), isEmbedded: true };
+    const settings = { ...settingsOf({ ...own, service: { type: "new" } }), isEmbedded: true, clock };
     const setup = { settings, dataDir, keys, problems: new Problems(options.observer), desk: new ShareDesk() };
     const addresses = { node: NODE, api: API, nodeAddress: formatAddress(NODE), apiAddress: formatAddress(API) };
     const { node: listens, api, nodeAddress, apiAddress } = held?.file ?? addresses;
@@ -90,9 +106,9 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
       return noPorts({ nodeId: keys.id, node: listens, api, nodeAddress, apiAddress });
     };
     const node = await LocalNode.start(setup, openPorts, async (site) => {
-      if (restoring === undefined) return begin(site, held, app);
+      if (restoring === undefined) return begin(site, held, app, memberPair);
       await dataDir.noteEmbedded(nameInFolder(app));
-      return restore(site, restoring);
+      return (await import("./start/recover.js")).restore(site, restoring);
     });
     await node.ready.catch(async (cause: unknown) => {
       await node.stop();
@@ -126,7 +142,7 @@ export async function readFolder(path: string) {
 async function requireNoForeignFile(dataDir: DataDir): Promise<void> {
   const names = await dataDir.names();
   if (names.some((name) => OF_A_NODE.test(name))) return;
-  const other = names.find((name) => !HARMLESS.test(name));
+  const other = names.find((name) => !OF_A_START.test(name) && !isStrayFile(name));
   if (other === undefined) return;
   throw notEmbedded(`${dataDir.path} holds no ledger, but ${safeText(other)}. Choose a new or empty folder.`);
 }
@@ -147,12 +163,17 @@ async function heldIn(dataDir: DataDir, isRestore: boolean): Promise<HeldNode | 
   return held;
 }
 
-async function begin(site: Site, held: HeldNode | undefined, app: App): Promise<Beginning> {
+async function begin(
+  site: Site,
+  held: HeldNode | undefined,
+  app: App,
+  memberPair?: EncryptionPair,
+): Promise<Beginning> {
   const { dataDir, keys } = site;
   const name = nameInFolder(app);
   if (held === undefined) {
     await dataDir.noteEmbedded(name);
-    return found(site, { type: "new" });
+    return found(site, { type: "new" }, memberPair ? async () => memberPair : null);
   }
   if (held.keyring === undefined) throw hasPeers(dataDir);
   const beginning = await resume(site, held.keyring);
@@ -165,6 +186,11 @@ async function begin(site: Site, held: HeldNode | undefined, app: App): Promise<
     await beginning.ledger.close();
     throw cause;
   }
+}
+
+function keysWith(curve: Curve, pair: EncryptionPair | undefined): NodeKeys {
+  const keyPair = suite.generateKeyPair(curve);
+  return { id: nodeIdOf(suite, keyPair.publicKey), keyPair, ...(pair && { encryption: { wrapping, ...pair } }) };
 }
 
 function standIn(name = recordsApp.name): App {

@@ -26,6 +26,7 @@ import { type JoinService, type ListenOptions, type NodeOptions, settingsOf } fr
 import { recover, restore } from "./start/recover.js";
 import { recoverByShares, restoreByShares } from "./start/recover-by-shares.js";
 import { resume } from "./start/resume.js";
+import { withPeers } from "./with-peers.js";
 
 interface StartedNode extends RunningNode {
   /** @deprecated Use `nodeId`. A program does not need the private keys of its node. */
@@ -71,7 +72,7 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
       api = handlers;
       return Ports.open(setup, listening, handlers);
     };
-    const node = await LocalNode.start(setup, openPorts, async (site) => {
+    const node = await LocalNode.start({ ...setup, peers: withPeers }, openPorts, async (site) => {
       const begun = await way(site);
       await dataDir.noteEmbedded(undefined);
       return begun;

@@ -5,7 +5,9 @@
  * A socket that this side dialled reads into memory that the reader provides (`onread`). Node 20
  * does not offer that for accepted sockets, so they use 'data' events unless they are adopted.
  */
+
 import { type OnReadOpts, Socket, type SocketConstructorOpts } from "node:net";
+import { clearTimeout, setTimeout } from "node:timers";
 import { type Address, fieldsOf, type NodeId, remoteNetwork, WireError } from "@sealane/wire";
 import { FRAME_CHANNEL, type FrameHead, type FrameType } from "@sealane/wire/messages";
 import type { CloseReason, FrameRefusal } from "../transport.js";

@@ -1,4 +1,6 @@
 /** Keeps a connection to one peer: dials its address, and dials again when the connection ends. */
+import { performance } from "node:perf_hooks";
+import { clearTimeout, setTimeout } from "node:timers";
 import { type Address, backoffMs, errorCode, formatAddress, type NodeId } from "@sealane/wire";
 import type { CloseReason, DialState, LinkObserver } from "../transport.js";
 import { Connection, type ConnectionOwner } from "./connection.js";

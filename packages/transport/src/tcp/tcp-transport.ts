@@ -3,7 +3,9 @@
  * each peer whose address is known. `route.ts` decides which of the connections to a peer is used.
  * The id in a frame is only a claim, until the frame handler has proven it.
  */
+
 import { createServer, type Server, type Socket } from "node:net";
+import { clearInterval, setInterval } from "node:timers";
 import { type Address, type NodeId, parseAddress } from "@sealane/wire";
 import type { FrameHead, FrameType } from "@sealane/wire/messages";
 import { TransportError } from "../errors.js";

@@ -13,17 +13,29 @@ import { join } from "node:path";
 const BITS = 2_048;
 const EXPONENT = 65_537n;
 const folder = process.env.SEALANE_WATCH;
-const { generateKeyPairSync, createPrivateKey, createPublicKey } = crypto;
+const { generateKeyPair, generateKeyPairSync, createPrivateKey, createPublicKey } = crypto;
 
 if (folder !== undefined) {
   crypto.generateKeyPairSync = /** @type {typeof generateKeyPairSync} */ (
     (/** @type {[string, crypto.RSAKeyPairKeyObjectOptions?]} */ ...args) => {
-      const [type, options] = args;
-      const isUsual = type === "rsa" && JSON.stringify(options) === JSON.stringify({ modulusLength: BITS });
-      return isUsual ? keyPair(folder) : Reflect.apply(generateKeyPairSync, crypto, args);
+      return isUsual(...args) ? keyPair(folder) : Reflect.apply(generateKeyPairSync, crypto, args);
     }
   );
+  /** @type {(type: string, options: object, done: Function) => void} */
+  const later = (type, options, done) => {
+    if (!isUsual(type, options)) return void Reflect.apply(generateKeyPair, crypto, [type, options, done]);
+    // This is the watched function, if the run watches for keys.
+    const { publicKey, privateKey } = crypto.generateKeyPairSync("rsa", { modulusLength: BITS });
+    queueMicrotask(() => done(null, publicKey, privateKey));
+  };
+  // The copy keeps what `promisify` needs.
+  crypto.generateKeyPair = Object.setPrototypeOf(later, generateKeyPair);
   syncBuiltinESMExports();
+}
+
+/** @param {string} type @param {object} [options] */
+function isUsual(type, options) {
+  return type === "rsa" && JSON.stringify(options) === JSON.stringify({ modulusLength: BITS });
 }
 
 /** The keys take the pairs of primes in turn: (1, 0), (2, 0), (2, 1), (3, 0), and so on. */

@@ -2,11 +2,13 @@
  * The HTTPS server of a node. It uses the server of Node.js without a framework, because the
  * request and response objects of a framework would cost more CPU than the rest of a write.
  */
+
 import { type IncomingHttpHeaders, type IncomingMessage, type ServerResponse, STATUS_CODES } from "node:http";
 import { createServer, type Server } from "node:https";
 import type { Socket } from "node:net";
 import { type Duplex, Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { clearTimeout, setTimeout } from "node:timers";
 import type { SecureContextOptions } from "node:tls";
 import { errorCode } from "@sealane/wire";
 import { RequestError } from "../../base/errors.js";

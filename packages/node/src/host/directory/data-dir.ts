@@ -7,7 +7,8 @@
  *     state.json          the view, the vote, and a seqno that is committed
  *     lease.json          how long the node promises to refuse votes, if it has ever used a lease
  *     embedded.json       exists while programs use the directory with `open`
- *     guests/             the socket of the program that holds such a directory
+ *     .gitignore          keeps such a directory out of git
+ *     guests/             says how to reach the program that holds such a directory
  *     service.pem         the service certificate, for clients and for nodes that join
  *     ledger/             the ledger
  *     archives.json       where `sealane ledger archive` has moved old chunks
@@ -17,7 +18,7 @@
  *     backed-up           shows by its time when `sealane backup` last succeeded
  *     behind.*            tells backups whether the node lacks committed entries
  *     *.ignored           files that a node does not use, see `setAside` and aside-chunks.ts
- *     occupant, lock.*    exist while a node runs here, see occupancy.ts
+ *     occupant*, lock.*   exist while a node runs here, see occupancy.ts
  *
  * The host of an attested node writes this directory too (docs/threat-model.md). So such a node
  * reaches it only through `disk`, which is confined, and it has no `keyFiles`.
@@ -35,11 +36,12 @@ import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
 import { BehindFile } from "./behind-file.js";
+import { keepOutOfGit } from "./git-ignore.js";
 import { KeyFiles, PRIVATE_FILE } from "./key-files.js";
 import { EmbeddedFile, LeaseFile, NodeFile, StateFile, StateNeeds } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
 import { Room } from "./room.js";
-import { cannotUse, SmallFiles } from "./small-files.js";
+import { cannotUse, jsonText, SmallFiles } from "./small-files.js";
 import { SnapshotStore } from "./snapshot-store.js";
 
 const EMBEDDED = "embedded.json";
@@ -63,12 +65,12 @@ export class DataDir {
   /** What this process last wrote to `state.json`. */
   #written: HardState | undefined;
 
-  constructor(path: string, observer?: (event: NodeEvent) => void, attestation?: QuoteFormat) {
+  constructor(path: string, observer?: (event: NodeEvent) => void, attestation?: QuoteFormat, disk?: LocalDisk) {
     this.observer = observer;
     this.attestation = attestation;
     this.#problems = new Problems(observer);
     this.path = path;
-    this.disk = this.diskFor(path);
+    this.disk = disk ?? this.diskFor(path);
     this.room = new Room(path, this.#problems);
     this.#files = new SmallFiles(path, this.disk, (write) =>
       this.room.use(async () => {
@@ -171,9 +173,13 @@ export class DataDir {
     else await this.#files.writeJson(EMBEDDED, { version: 1, app });
   }
 
+  /** @param isNew - The directory has no keys yet. */
+  keepOutOfGit(isNew: boolean): Promise<void> {
+    return keepOutOfGit(this.#files, isNew);
+  }
+
   async writeNode(file: NodeFile): Promise<void> {
-    await this.#files.writeText("service.pem", file.serviceCertificate);
-    await this.#files.writeJson("node.json", file);
+    await this.#files.update({ "service.pem": file.serviceCertificate, "node.json": jsonText(file) });
   }
 
   /**

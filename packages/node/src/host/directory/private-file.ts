@@ -6,12 +6,15 @@ import type { KeptSecret } from "../../core/state/known-secrets.js";
 import { decodeSecret, type Keyring, type NodeKeys, privatePem } from "../shared/keyring.js";
 import type { NodeFile, PrivateFile } from "./node-files.js";
 
+/** Stands for both halves of the encryption key that a temporary ledger lacks. */
+const NONE = "none";
+
 export function privateFile(suite: CryptoSuite, node: NodeKeys, keyring?: Keyring): PrivateFile {
   return {
     version: 1,
     nodeKey: privatePem(suite, node.keyPair),
-    encryptionKey: pemEncode("PRIVATE KEY", node.encryption.privateKey),
-    encryptionPublicKey: node.encryption.publicKey,
+    encryptionKey: node.encryption ? pemEncode("PRIVATE KEY", node.encryption.privateKey) : NONE,
+    encryptionPublicKey: node.encryption?.publicKey ?? NONE,
     ...(keyring && {
       serviceKey: privatePem(suite, keyring.service.keyPair),
       ledgerSecrets: encodeSecrets(keyring.ledgerSecrets),
@@ -31,12 +34,13 @@ export function readKeys(
   known: Pick<NodeFile, "serviceCertificate" | "certificate" | "introduction" | "formerServices" | "nodes">,
 ): { readonly node: NodeKeys; readonly keyring: Keyring | undefined } {
   const keyPair = suite.importPrivateKey(pemDecode("PRIVATE KEY", file.nodeKey));
-  const encryption = {
+  const hasKey = file.encryptionKey !== NONE || file.encryptionPublicKey !== NONE;
+  const encryption = hasKey && {
     wrapping,
     publicKey: file.encryptionPublicKey,
     privateKey: pemDecode("PRIVATE KEY", file.encryptionKey),
   };
-  const node = { id: nodeIdOf(suite, keyPair.publicKey), keyPair, encryption };
+  const node = { id: nodeIdOf(suite, keyPair.publicKey), keyPair, ...(encryption && { encryption }) };
   const { serviceKey, ledgerSecrets } = file;
   if (serviceKey === undefined || ledgerSecrets === undefined || known.certificate === undefined) {
     return { node, keyring: undefined };

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
-import { LedgerError, type LedgerFile, LedgerSecrets, verifyLedger } from "@sealane/ledger";
+import { LedgerError, type LedgerFile, LedgerSecrets } from "@sealane/ledger";
 import {
   type FoundLedger,
   inspectLedger,
@@ -14,7 +14,7 @@ import {
   snapshotDirectory,
   writeAtomically,
 } from "@sealane/ledger/files";
-import { type SnapshotName, verifySnapshotFile } from "@sealane/ledger/snapshot";
+import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorMessage, hex, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { FaultError } from "../../base/errors.js";
@@ -117,7 +117,7 @@ export async function checkStartsFrom(
 }
 
 function replayKeysOf({ suite, app, keys: { id, encryption }, keyring }: Owner): ReplayKeys {
-  return { suite, app, release: RELEASE, id, encryption, ledgerSecrets: keyring.ledgerSecrets };
+  return { suite, app, release: RELEASE, id, ...(encryption && { encryption }), ledgerSecrets: keyring.ledgerSecrets };
 }
 
 /**
@@ -162,6 +162,7 @@ async function findLedger(
   });
   if (allDecrypt) return found;
   const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath, disk) } : {};
+  const { verifyLedger } = await import("./verifiers.js");
   const result = await verifyLedger(ledgerDirectory(ledgerPath, disk), { suite, ...base });
   if (!result.ok || (result.lastSigned?.seqno ?? 0) <= found.lastSeqno)
     return { ...found, open: () => keepOpenChunk(dataDir).then(found.open) };
@@ -193,6 +194,7 @@ async function contentOf(
 ): Promise<StartSnapshot | LedgerError> {
   const services = [keyring.service.certificate, ...(keyring.formerServices ?? [])];
   const state = new SnapshotState(app.indexedMaps);
+  const { verifySnapshotFile } = await import("./verifiers.js");
   try {
     const { base, snapshot } = await verifySnapshotFile(name, digests.recording(await directory.file(name.name)), {
       suite,

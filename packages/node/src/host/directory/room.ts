@@ -6,6 +6,7 @@
  * more. After a failed fdatasync nobody knows which earlier writes the disk lacks, so that error is
  * never handled here.
  */
+import { clearInterval, setInterval } from "node:timers";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Disk, DiskFile } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";

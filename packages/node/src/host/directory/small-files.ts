@@ -59,11 +59,23 @@ export class SmallFiles {
   }
 
   writeJson(name: string, value: unknown, mode?: number): Promise<void> {
-    return this.writeText(name, `${JSON.stringify(value, undefined, 2)}\n`, mode);
+    return this.writeText(name, jsonText(value), mode);
   }
 
   writeText(name: string, text: string, mode = PUBLIC_MODE): Promise<void> {
     return this.#guard(() => writeAtomically(join(this.#path, name), text, { mode, disk: this.#disk }));
+  }
+
+  /** Writes files in their order, but leaves those alone that have their text already. */
+  async update(texts: Readonly<Record<string, string>>): Promise<void> {
+    let hasWritten = false;
+    for (const [name, text] of Object.entries(texts)) {
+      if ((await this.readText(name).catch(() => undefined)) === text) continue;
+      await this.writeText(name, text);
+      hasWritten = true;
+    }
+    // A process may have been killed before it made their names durable.
+    if (!hasWritten) await this.#guard(() => this.#disk.syncDirectory(this.#path));
   }
 
   /** Renames a file to `NAME.1.ignored`. No reader takes it then, and it is not lost. */
@@ -77,6 +89,10 @@ export class SmallFiles {
       await this.#disk.rename(path, `${path}.${number}.ignored`);
     });
   }
+}
+
+export function jsonText(value: unknown): string {
+  return `${JSON.stringify(value, undefined, 2)}\n`;
 }
 
 /** @returns undefined if the file is missing. @throws the error of the disk. */

@@ -8,7 +8,7 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerError, type LedgerFile, type LedgerSecret, LedgerSecrets } from "@sealane/ledger";
 import { type Disk, type GrowingSnapshot, SnapshotDirectory } from "@sealane/ledger/files";
-import { parseSnapshotName, type SnapshotName, takeNothing, verifySnapshotFile } from "@sealane/ledger/snapshot";
+import { parseSnapshotName, type SnapshotName } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
 import type { Output } from "../../core/output.js";
 import { Problems } from "../shared/problems.js";
@@ -157,6 +157,7 @@ export class SnapshotStore {
   async newest(range: { from: number; to: number }, serviceCertificate: string, secrets?: readonly LedgerSecret[]) {
     const opening = secrets && { secrets: new LedgerSecrets(secrets) };
     const options = { suite, ...opening, serviceCertificates: [serviceCertificate] };
+    const { takeNothing, verifySnapshotFile } = await import("./verifiers.js");
     const verify = async (file: LedgerFile, name: SnapshotName): Promise<SnapshotName> => {
       const digests = new PieceDigests();
       await verifySnapshotFile(name, digests.recording(file), { ...options, take: takeNothing });

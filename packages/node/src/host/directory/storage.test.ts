@@ -5,6 +5,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerSecrets } from "@sealane/ledger";
 import { Ledger } from "@sealane/ledger/append";
 import { openLedger } from "@sealane/ledger/files";
+import { fakeNodeTimers } from "@sealane/tidy/fake-timers";
 import { seqno, utf8, view } from "@sealane/wire";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { DataDir } from "./data-dir.js";
@@ -124,8 +125,7 @@ it("stores no commit seqno whose entries a failed disk may lack", async () => {
 });
 
 it("continues when a timer finds nothing to store", async () => {
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
-  onTestFinished(() => void vi.useRealTimers());
+  fakeNodeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const { storage, append, persist } = await openStorage(); // its clock stands still
   append("first");
   storage.handle({ type: "commit", seqno: seqno(1), reconfigures: false });

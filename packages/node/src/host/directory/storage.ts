@@ -2,6 +2,8 @@
  * Makes the decisions of the core durable, in their order. Decisions that arrive during an
  * fdatasync wait for the next one and share it.
  */
+import { performance } from "node:perf_hooks";
+import { clearInterval, clearTimeout, setInterval, setTimeout } from "node:timers";
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";

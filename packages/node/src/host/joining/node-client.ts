@@ -4,8 +4,10 @@
  * It does not use `fetch`, whose streams detach an ArrayBuffer. The first time that happens, V8
  * discards all optimised code that reads a typed array, and compiles slower code from then on.
  */
+
 import type { IncomingMessage } from "node:http";
 import type { Agent, RequestOptions } from "node:https";
+import { clearTimeout, setTimeout } from "node:timers";
 import { concatBytes, errorCode, fromUtf8 } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";
 import { deadline } from "../shared/deadline.js";

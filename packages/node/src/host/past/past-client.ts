@@ -1,5 +1,7 @@
 /** Asks other nodes for entries and chunks (docs/spec/node.md §8). The caller checks them. */
+
 import type { IncomingMessage } from "node:http";
+import { clearTimeout, setTimeout } from "node:timers";
 import { ENTRY_BYTES_MAX, splitEntries } from "@sealane/ledger/append";
 import { fromUtf8 } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";

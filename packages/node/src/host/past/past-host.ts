@@ -1,5 +1,7 @@
 /** Carries out the core's outputs `read` and `fetch-past`, and tells it what the node holds. */
+
 import { join } from "node:path";
+import { clearInterval, setInterval } from "node:timers";
 import { readChunk } from "@sealane/ledger/backup";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";

@@ -1,4 +1,5 @@
 /** Keeps an archive that hangs from holding up anything else. */
+import { clearTimeout, setTimeout } from "node:timers";
 
 /** Nobody waits for an archive for longer than this, in ms. */
 const ANSWER_MS_MAX = 30_000;

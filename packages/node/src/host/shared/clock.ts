@@ -1,4 +1,13 @@
 import { uptime } from "node:os";
+import { performance } from "node:perf_hooks";
+
+/** Fake timers replace the global one. */
+const SystemDate = Date;
+
+/** The machine's clock, in ms since 1970. */
+export function timeOfDayMs(): number {
+  return SystemDate.now();
+}
 
 /**
  * The clock for timers. It starts with the time of day at the start of the process, and then counts

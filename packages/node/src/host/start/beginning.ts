@@ -50,7 +50,8 @@ export type Starter = (site: Site) => Promise<Beginning | Untrusted>;
 export async function begin({ settings, keys, record }: Site, parts: Omit<Beginning, "core">): Promise<Beginning> {
   const { keyring, start, ledger } = parts;
   try {
-    const config = { ...settings, ...keyring, ...keys, ...record.whereabouts, start };
+    const time = settings.clock && { timeOfDayMs: settings.clock() };
+    const config = { ...settings, ...keyring, ...keys, ...record.whereabouts, ...time, start };
     return { ...parts, core: new NodeCore(config, nowMs()) };
   } catch (cause) {
     await ledger.close();

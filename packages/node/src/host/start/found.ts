@@ -1,14 +1,23 @@
 /** Starts the first node of a new service. */
+import { newEncryptionPair } from "../shared/encryption-keys.js";
 import { foundService } from "../shared/keyring.js";
 import { type Beginning, beginEmpty, type Site } from "./beginning.js";
-import { firstMember, readMembers } from "./members.js";
+import { firstMember, type NewPair, readMembers } from "./members.js";
 import type { NewService } from "./options.js";
 
-export async function found(site: Site, service: NewService): Promise<Beginning> {
+/** @param newPair - Makes the encryption key of a first member. With null, none is made. */
+export async function found(
+  site: Site,
+  service: NewService,
+  newPair: NewPair | null = newEncryptionPair,
+): Promise<Beginning> {
   const { settings, keys, dataDir, record } = site;
   const given = readMembers(service.members ?? []);
   const { path, keyFiles } = dataDir;
-  const first = given.length > 0 || keyFiles === undefined ? undefined : await firstMember(keyFiles, path);
+  const first =
+    given.length > 0 || keyFiles === undefined || newPair === null
+      ? undefined
+      : await firstMember(keyFiles, path, newPair);
   const members = first === undefined ? given : [first.member];
   const keyring = foundService(settings.suite, keys, record.apiHost);
   await dataDir.makeWay();

@@ -7,8 +7,11 @@ import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/cr
 import { MEMBERS_MAX } from "@sealane/wire/api";
 import { ALWAYS, type Member, readMember } from "../../core/state/identity.js";
 import type { KeyFiles } from "../directory/key-files.js";
+import type { EncryptionPair } from "../shared/encryption-keys.js";
 import { NodeError } from "../shared/errors.js";
 import { privatePem } from "../shared/keyring.js";
+
+export type NewPair = () => Promise<EncryptionPair>;
 
 export interface MemberOptions {
   /** A certificate or a public key, PEM. Only the key in it matters. */
@@ -81,12 +84,11 @@ function check<T>(what: string, read: () => T): T {
  * for example from a start that was interrupted.
  * @throws NodeError `bad-members` if such a key is invalid.
  */
-export async function firstMember(keyFiles: KeyFiles, path: string) {
+export async function firstMember(keyFiles: KeyFiles, path: string, newPair: NewPair) {
   // The key is on P-384 in every service, because scripts sign with the hash of that curve.
   const signing = (await keyFiles.readMemberKey("member0")) ?? privatePem(suite, suite.generateKeyPair("P-384"));
   const decrypting =
-    (await keyFiles.readMemberKey("member0.encryption")) ??
-    pemEncode("PRIVATE KEY", wrapping.generateKeyPair().privateKey);
+    (await keyFiles.readMemberKey("member0.encryption")) ?? pemEncode("PRIVATE KEY", (await newPair()).privateKey);
   try {
     const keyPair = suite.importPrivateKey(readPrivateKey(signing, "signing"));
     const der = createSelfSigned(suite, keyPair, { name: "member0", hosts: [], ...ALWAYS });

@@ -221,6 +221,8 @@ export interface Settings
   readonly isProtected: boolean;
   /** Whether the node has no ports, and lets its process end. */
   readonly isEmbedded?: boolean;
+  /** The time of day that a test gives, in ms since 1970. The node believes every jump of it. */
+  readonly clock?: (() => number) | undefined;
 }
 
 /**

@@ -2,6 +2,7 @@
  * Lets a node that is very far behind continue from a snapshot of another node (docs/spec/node.md
  * §9). The node keeps its key, its vote and its old chunks.
  */
+import { clearInterval, setInterval } from "node:timers";
 import { parseNetworkState } from "@sealane/wire/api";
 import type { SkipAheadOutput } from "../../core/features/holdings/skip-ahead.js";
 import { setChunksAside } from "../directory/aside-chunks.js";

@@ -2,7 +2,7 @@
 import { writeSync } from "node:fs";
 import { json, map, utf8Text } from "@sealane/kv";
 import { defineApp, everyone, read, write } from "@sealane/node/app";
-import { open } from "../dist/index.js";
+import { open } from "../../dist/index.js";
 
 const [folder, name] = process.argv.slice(2);
 const counts = map("counts", { key: utf8Text, value: json((value) => value) });
