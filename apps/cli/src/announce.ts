@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { RunningNode } from "@sealane/node";
-import { shellWord } from "@sealane/wire";
 import type { NodeFlags } from "./commands/node-checks.js";
 import type { Io } from "./io.js";
+import { shell } from "./shell.js";
 
 /** Prints the node's addresses and files, for a person or as one JSON line. */
 export async function announce(
@@ -47,14 +47,9 @@ export async function announce(
   ];
   for (const [label, text] of rows) await io.printLine(`${`${label}:`.padEnd(21)}${text}`);
   if (isFirst) {
-    const certificate = shellWord(serviceCertificate);
     await io.printLine("");
     await io.printLine("The node runs until you press Ctrl-C. Try it in another terminal:");
-    if (flags.app === undefined) {
-      await io.printLine(`  export SEALANE_URL=${shellWord(node.apiUrl)} SEALANE_SERVICE_CERT=${certificate}`);
-      await io.printLine(`  sealane put ship-1 '{"name":"Vega"}'`);
-      await io.printLine("  sealane get ship-1");
-    } else await io.printLine(`  curl --cacert ${certificate} ${shellWord(`${node.apiUrl}/openapi.json`)}`);
+    for (const line of firstCommands(flags, node.apiUrl, serviceCertificate)) await io.printLine(`  ${line}`);
   }
   if (phase === "pending") {
     await io.printLine("");
@@ -65,6 +60,16 @@ export async function announce(
     );
     if (isReady) await io.printLine("The node takes part in the service now.");
   }
+}
+
+function firstCommands({ app }: NodeFlags, url: string, certificate: string): string[] {
+  // In PowerShell, `curl` is another command. The curl of Windows asks for a list of revocations.
+  const curl = process.platform === "win32" ? "curl.exe --ssl-no-revoke" : "curl";
+  if (app !== undefined) return [`${curl} --cacert ${shell.word(certificate)} ${shell.word(`${url}/openapi.json`)}`];
+  // The versions of PowerShell differ in what they make of a quote within an argument.
+  const value = shell.name === "PowerShell" ? "42" : shell.word('{"name":"Vega"}');
+  const variables = shell.setVariables({ SEALANE_URL: url, SEALANE_SERVICE_CERT: certificate });
+  return [...variables, `sealane put ship-1 ${value}`, "sealane get ship-1"];
 }
 
 function waitingLines(
@@ -87,11 +92,11 @@ function waitingLines(
 
 export function shareCommand({ apiUrl }: RunningNode): string {
   const keys = "--service-cert OLD_SERVICE.pem --member-key MEMBER_KEY.pem --encryption-key ENCRYPTION_KEY.pem";
-  return `sealane attestation give-share --url ${shellWord(apiUrl)} --attested POLICY.json --contains RECEIPT.json ${keys}`;
+  return `sealane attestation give-share --url ${shell.word(apiUrl)} --attested POLICY.json --contains RECEIPT.json ${keys}`;
 }
 
 /** The command with which a member trusts this node. */
 export function trustCommand({ nodeId }: RunningNode, serviceCertificate = "service.pem", url?: string): string {
-  const service = `--service-cert ${shellWord(serviceCertificate)} --url ${url === undefined ? "https://…" : shellWord(url)}`;
+  const service = `--service-cert ${shell.word(serviceCertificate)} --url ${url === undefined ? "https://…" : shell.word(url)}`;
   return `sealane trust ${nodeId} --member-key MEMBER_KEY.pem ${service}`;
 }

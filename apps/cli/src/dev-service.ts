@@ -6,9 +6,10 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { RunningConsole } from "@sealane/console";
 import type { App } from "@sealane/node";
-import { errorCode, shellWord } from "@sealane/wire";
+import { errorCode } from "@sealane/wire";
 import { openConsole } from "./console.js";
 import type { Io } from "./io.js";
+import { shell } from "./shell.js";
 
 const KEY_BYTES = 32;
 const CONSOLE_TIMEOUT_MS = 30_000;
@@ -62,7 +63,8 @@ export function openDevConsole(
 
 export function userLines({ dir, users }: DevService): string[] {
   return Object.entries(users).map(
-    ([id, { roles }]) => `user ${id} (${roles.join(", ") || "no role"}): --user-api-key ${shellWord(keyFile(dir, id))}`,
+    ([id, { roles }]) =>
+      `user ${id} (${roles.join(", ") || "no role"}): --user-api-key ${shell.word(keyFile(dir, id))}`,
   );
 }
 
@@ -72,10 +74,10 @@ export function tryLine(
   { dir, urls: [url = ""] }: DevService,
   program: string,
 ): string {
-  const certificate = shellWord(certificateFile(dir));
+  const certificate = shell.word(certificateFile(dir));
   if (authenticate.length === 0 && typeof inspect !== "function")
     return `curl --cacert ${certificate} ${url}/openapi.json`;
-  return `${program} status --url ${url} --service-cert ${certificate} --member-key ${shellWord(memberKeyFile(dir))}`;
+  return `${program} status --url ${url} --service-cert ${certificate} --member-key ${shell.word(memberKeyFile(dir))}`;
 }
 
 function certificateFile(dir: string): string {

@@ -8,7 +8,7 @@ export { findSealane } from "./vendor.js";
 
 const TEMPLATE = fileURLToPath(new URL("../template", import.meta.url));
 /** What may already be in the folder. */
-const HARMLESS = new Set([".git", ".DS_Store"]);
+const HARMLESS = new Set([".git", ".DS_Store", "Thumbs.db", "desktop.ini", ".directory", ".idea", ".vscode"]);
 
 /**
  * @param sealane - The folder of the package `sealane`. The project gets it as a file in `vendor`.
@@ -53,6 +53,8 @@ export function nextSteps(folder: string, packageManager: string): string {
 
 /** All shells know double quotes, but most of them still expand some characters there. */
 function quoted(text: string): string {
+  // On Windows, only cmd keeps single quotes, and a name there has no double quote.
+  if (process.platform === "win32" && process.env.PROMPT !== undefined && !/[$`]/.test(text)) return `"${text}"`;
   return /["$`!]|\\(\\|$)/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }
 

@@ -1,7 +1,8 @@
 /** The demo's command, `pnpm dev`: starts the nodes and their page, and stops them cleanly. */
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { safeLines, shellWord } from "@sealane/wire";
+import { safeLines } from "@sealane/wire";
+import { userShell } from "@sealane/wire/internal";
 import { Cluster, DEFAULT_TIMES } from "./cluster/cluster.js";
 import { Wiretap } from "./cluster/wiretap.js";
 import { dataDirectory } from "./directories.js";
@@ -82,11 +83,18 @@ function overview(pageUrl: string, cluster: Cluster): string {
 ${nodes.join("\n")}
 
   Write a record from another terminal:
-    curl --cacert ${shellWord(certificate)} -X PUT -H 'content-type: application/json' \\
-      -d '{"value":"hello"}' ${first?.apiUrl}/records/greeting
+    ${writeCommand(`${first?.apiUrl}`, certificate)}
 
   Ctrl-C stops everything.
 `;
+}
+
+function writeCommand(url: string, certificate: string): string {
+  const { name, word } = userShell(process);
+  // No way to quote JSON for curl works in all shells of Windows.
+  if (name !== "sh") return `npx -y pnpm@12 sealane put greeting 42 --url ${url} --service-cert ${word(certificate)}`;
+  return `curl --cacert ${word(certificate)} -X PUT -H 'content-type: application/json' \\
+      -d '{"value":"hello"}' ${url}/records/greeting`;
 }
 
 function print(text: string): void {

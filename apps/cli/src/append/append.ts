@@ -1,11 +1,12 @@
 /** Reads a file, and writes or prints its records. */
-import { errorCode, fieldsOf, safeText, shellWord } from "@sealane/wire";
+import { errorCode, fieldsOf, safeText } from "@sealane/wire";
 import { BATCH_RECORDS_MAX, writeJson } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
 import { withRecords } from "../commands/records.js";
 import type { ServiceOptions } from "../commands/service-options.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
 import { clauseOf } from "../sentence.js";
+import { shell } from "../shell.js";
 import { inBatches } from "./batches.js";
 import { appendInOrder, type KeyedRecord, type Outcome, type Pipeline } from "./pipeline.js";
 import { progress } from "./progress.js";
@@ -135,7 +136,7 @@ interface Advice {
 }
 
 function adviceFor({ keyColumn }: AppendOptions, prefix: string): Advice {
-  const how = keyColumn === undefined ? ` with --prefix ${shellWord(prefix)}` : "";
+  const how = keyColumn === undefined ? ` with --prefix ${shell.word(prefix)}` : "";
   return {
     again: `To continue, run the command again${how}; no line is written twice`,
     conflict:

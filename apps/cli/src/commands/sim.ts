@@ -1,10 +1,11 @@
 /** `sealane sim`: runs an application on simulated nodes under faults, seed by seed. */
 import type { FailureSearch } from "@sealane/sim";
-import { safeLines, shellWord } from "@sealane/wire";
+import { safeLines } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { importDefault, importLike } from "../app.js";
 import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
+import { shell } from "../shell.js";
 import { addCommand } from "./command.js";
 
 /** The first seed and the last one. */
@@ -42,7 +43,7 @@ async function run(io: Io, file: string, [first, last]: Seeds): Promise<void> {
     const { page } = saveFailure(simulation, failure);
     await io.printLine(safeLines(failure.message));
     if (page !== undefined) await io.printLine(`Watch it step by step: ${page}`);
-    throw new CliError(`seed ${seed} failed. "sealane sim ${shellWord(file)} --seeds ${seed}" repeats it`);
+    throw new CliError(`seed ${seed} failed. "sealane sim ${shell.word(file)} --seeds ${seed}" repeats it`);
   }
 }
 

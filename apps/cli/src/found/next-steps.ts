@@ -1,6 +1,7 @@
 /** What `sealane found` tells its user at the end. */
 import { join } from "node:path";
-import { formatAddress, shellWord } from "@sealane/wire";
+import { formatAddress } from "@sealane/wire";
+import { shell } from "../shell.js";
 import { type FoundFlags, isThisMachine, type PlannedNode, SETTINGS_FILE, USER_KEY_FILE } from "./plan.js";
 
 interface Founded {
@@ -19,7 +20,7 @@ interface Founded {
 
 export function nextSteps(founded: Founded): string {
   const { folder, names, others, majority } = founded;
-  const summary = `The service in ${shellWord(folder)} has 3 nodes. ${majority} of ${names.length + others} members decide.`;
+  const summary = `The service in ${shell.word(folder)} has 3 nodes. ${majority} of ${names.length + others} members decide.`;
   const parts = [[summary], starting(founded), using(founded), trusting(founded), guarding(founded)];
   return parts
     .filter((lines) => lines.length > 0)
@@ -29,14 +30,14 @@ export function nextSteps(founded: Founded): string {
 
 function starting({ folder, flags: { app }, places }: Founded): string[] {
   const start = (dir: string): string =>
-    `  sealane start --data-dir ${shellWord(dir)} --config ${shellWord(join(dir, SETTINGS_FILE))}`;
+    `  sealane start --data-dir ${shell.word(dir)} --config ${shell.word(join(dir, SETTINGS_FILE))}`;
   if (isThisMachine(places[0].api.host))
     return ["Start each node in a terminal of its own:", ...places.map(({ name }) => start(join(folder, name)))];
-  const withApp = app === undefined ? "" : ` It needs ${shellWord(app)} with its packages there too.`;
+  const withApp = app === undefined ? "" : ` It needs ${shell.word(app)} with its packages there too.`;
   return [
     `Move each node to its host, and start it there.${withApp}`,
     ...places.flatMap(({ name, api: { host } }) => [
-      `  scp -rp ${shellWord(localPath(join(folder, name)))} ${shellWord(host.includes(":") ? `[${host}]:` : `${host}:`)}`,
+      `  scp -rp ${shell.word(localPath(join(folder, name)))} ${shell.word(host.includes(":") ? `[${host}]:` : `${host}:`)}`,
       start(name),
     ]),
     "Then delete the nodes here. An old copy of a node must never run.",
@@ -49,11 +50,14 @@ function portsOf(places: readonly PlannedNode[], kind: "node" | "api"): string {
 }
 
 function using({ folder, flags: { app }, places, names: [name], fingerprint }: Founded): string[] {
-  const url = shellWord(`https://${formatAddress(places[0].api)}`);
-  const key = name === undefined ? "MEMBER_KEY.pem" : shellWord(join(folder, "members", name, "signing.pem"));
+  const variables = {
+    SEALANE_URL: `https://${formatAddress(places[0].api)}`,
+    SEALANE_SERVICE_CERT: join(folder, "service.pem"),
+  };
+  const key = name === undefined ? "MEMBER_KEY.pem" : shell.word(join(folder, "members", name, "signing.pem"));
   return [
     "Give service.pem to every client and member. It holds no secret.",
-    `  export SEALANE_URL=${url} SEALANE_SERVICE_CERT=${shellWord(join(folder, "service.pem"))}`,
+    ...shell.setVariables(variables).map((line) => `  ${line}`),
     `  sealane status --member-key ${key}`,
     "Tell auditors the fingerprint of the service's key. They compare it with that of their files.",
     `fingerprint: ${fingerprint}`,
@@ -74,7 +78,7 @@ function trusting({ names, majority, nodeIds }: Founded): string[] {
 function guarding({ folder, flags, names, others, majority }: Founded): string[] {
   const holders = names.length + (flags.memberEncryptionKey === undefined ? 0 : others);
   const shares = flags.recoveryThreshold ?? Math.floor(holders / 2) + 1;
-  const row = (path: string, text: string): string => `  ${shellWord(join(folder, path))}: ${text}`;
+  const row = (path: string, text: string): string => `  ${shell.word(join(folder, path))}: ${text}`;
   return [
     "Guard these:",
     ...["node0", "node1", "node2"].map((name) => row(name, "a node's keys open the whole ledger")),

@@ -34,7 +34,9 @@ export async function recover(io: Io, directory: string, { encryptionKey, out }:
   const text = JSON.stringify(secrets.map(({ from, key }) => ({ from_seqno: from, key: hex(key) })));
   await writeNewFile({ out, force: undefined, mode: 0o600 }, [`${text}\n`]);
   const what = secrets.length === 1 ? "1 ledger secret" : `${secrets.length} ledger secrets`;
-  await io.printLine(`${what} written to ${out}. Only you can read this file; anyone who has it can read the ledger`);
+  const rights =
+    process.platform === "win32" ? "This file has the rights of its folder" : "Only you can read this file";
+  await io.printLine(`${what} written to ${out}. ${rights}; anyone who has it can read the ledger`);
   if (openFrom !== undefined) {
     io.warnLine(
       `entries before ${openFrom} stay encrypted, because the records of their secrets were archived. Run the command on the archive too`,

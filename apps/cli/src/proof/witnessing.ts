@@ -16,12 +16,13 @@ import {
   verifyQuorum,
   type WitnessPolicy,
 } from "@sealane/verify/parts";
-import { errorMessage, shellWord, utf8 } from "@sealane/wire";
+import { errorMessage, utf8 } from "@sealane/wire";
 import { CliError, exitCodeOf } from "../cli-error.js";
 import { durationText } from "../durations.js";
 import { checkFile } from "../evidence/check.js";
 import { type EvidenceFile, openEvidence } from "../evidence/evidence-file.js";
 import { type Io, signalExitCode } from "../io.js";
+import { shell } from "../shell.js";
 import { openPolicy, openPublishedLog } from "../witness/quorum.js";
 import { type NewFile, writeNewFile } from "./new-file.js";
 import type { WitnessFlags } from "./record-options.js";
@@ -112,7 +113,7 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
   const stamps = await timestampsFor(content(), log, note);
   if (policy === undefined && stamps.length === 0) {
     if (flags.isOptional !== true) throw new CliError("the log has no time stamp for these entries yet");
-    const folder = shellWord(dirname(flags.checkpoints));
+    const folder = shell.word(dirname(flags.checkpoints));
     const publish = `sealane checkpoint publish ${folder}/log --ledger ${folder} --state-dir ${folder}/publisher --timestamp URL`;
     io.warnLine(
       `sealane: no time stamp covers these entries yet, so the file has none. To get one now, run: ${publish}`,
@@ -165,8 +166,8 @@ async function explained<T>(io: Io, name: string, { flags }: Witnessing, work: (
     return await work(stop.signal);
   } catch (error) {
     const cause: unknown = stop.signal.aborted ? stop.signal.reason : error;
-    const words = ["sealane verify", shellWord(name), "--policy", shellWord(flags.policy ?? "")];
-    const command = [...words, "--checkpoints", shellWord(flags.checkpoints)].join(" ");
+    const words = ["sealane verify", shell.word(name), "--policy", shell.word(flags.policy ?? "")];
+    const command = [...words, "--checkpoints", shell.word(flags.checkpoints)].join(" ");
     const advice =
       flags.policy === undefined
         ? `"${name}" is written, but without time stamps`

@@ -4,7 +4,8 @@ import type { VerifiedProof } from "@sealane/client/proofs";
 import { nativeSuite } from "@sealane/crypto/native";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport, isOwnViewer } from "@sealane/receipt/audit";
-import { base64, equalBytes, safeText, shellWord, utf8 } from "@sealane/wire";
+import { base64, equalBytes, safeText, utf8 } from "@sealane/wire";
+import { userShell } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import type { Link } from "./link.js";
 import { explainOldNode, explainRefusal, mapPath } from "./maps.js";
@@ -72,7 +73,7 @@ export async function auditFile(link: Link, question: Question): Promise<views.E
   } catch (error) {
     explainRefusal(error);
   }
-  const command = `sealane proof export --endpoint ${shellWord(endpoint)}`;
+  const command = `sealane proof export --endpoint ${userShell(process).word(endpoint)}`;
   throw new ConsoleError(
     "bad-question",
     `this file would have over ${FILE_MIB_MAX} MiB. Choose a shorter period, or use \`${command}\``,
