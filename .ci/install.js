@@ -1,12 +1,14 @@
 /**
  * Installs the programs that the tests need and that this machine lacks. It fails if one is still
  * missing afterwards. It needs `apt-get`, as root or through `sudo`, and `micromamba`.
+ * With `--deep` it also installs those that only the deep run needs.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { findProgram, missing, PREFIXES, PROGRAMS } from "../tools/tidy/src/support/programs.js";
 
-const absent = () => Object.keys(PROGRAMS).filter((name) => findProgram(name) === undefined);
+const needed = Object.keys(PROGRAMS).filter((name) => process.argv.includes("--deep") || !PROGRAMS[name]?.isDeep);
+const absent = () => needed.filter((name) => findProgram(name) === undefined);
 const wanted = absent().map((name) => PROGRAMS[name]);
 const debian = [...new Set(wanted.flatMap((entry) => entry?.debian ?? []))];
 const conda = wanted.flatMap((entry) => entry?.conda ?? []);
@@ -31,7 +33,7 @@ for (const wantedPackage of npm) {
 const left = absent();
 for (const name of left) process.stderr.write(`${missing(name)}\n`);
 if (left.length > 0) process.exitCode = 1;
-else process.stdout.write(`All ${Object.keys(PROGRAMS).length} programs are there.\n`);
+else process.stdout.write(`All ${needed.length} programs are there.\n`);
 
 /**
  * A failure does not end the script, which then names what is missing.

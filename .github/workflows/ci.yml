@@ -31,3 +31,23 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run
+
+  # The README's test command, in the shell that each system gives its users.
+  quick:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { os: macos-latest, shell: bash }
+          - { os: windows-latest, shell: cmd }
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    defaults:
+      run:
+        shell: ${{ matrix.shell }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npx -y pnpm@12 test

@@ -37,6 +37,6 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: node .ci/install.js
+      - run: node .ci/install.js --deep
       - run: npx -y pnpm@12 install --frozen-lockfile
       - run: npx -y pnpm@12 test:deep ${{ matrix.part }}

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { readParts, withRelativeImports } from "./layout.js";
+import { COMMONJS, commonPlaceOf, readParts, withRelativeImports } from "./layout.js";
 
 const STEP_MS_MAX = 30 * 60_000;
 
@@ -14,6 +14,7 @@ export function assemble(workspace, root) {
   const parts = readParts(workspace);
   fs.rmSync(join(root, "dist"), { recursive: true, force: true });
   for (const part of parts) addPart(part, parts, workspace, root);
+  fs.writeFileSync(join(root, COMMONJS, "package.json"), '{ "type": "commonjs" }\n');
   const bundling = spawnSync(process.execPath, [join(workspace, "tools/pack/src/bundle.js"), root], {
     stdio: ["ignore", process.stderr, process.stderr],
     timeout: STEP_MS_MAX,
@@ -37,14 +38,18 @@ function addPart({ source, target, manifest }, parts, from, to) {
       const file = [target, ...relative(join(from, source), original).split(sep)].join("/");
       const bytes = fs.readFileSync(original);
       const isCode = folder === "dist" && /\.(js|d\.ts)$/.test(file);
-      fs.mkdirSync(dirname(join(to, file)), { recursive: true });
-      fs.writeFileSync(join(to, file), isCode ? withRelativeImports(String(bytes), file, parts) : bytes);
+      const content = isCode ? withRelativeImports(String(bytes), file, parts) : bytes;
+      // TypeScript lets CommonJS import only types that are CommonJS themselves.
+      for (const place of isCode && file.endsWith(".d.ts") ? [file, commonPlaceOf(file)] : [file]) {
+        fs.mkdirSync(dirname(join(to, place)), { recursive: true });
+        fs.writeFileSync(join(to, place), content);
+      }
     }
   }
   for (const file of files.filter((each) => each.endsWith(".py")))
     fs.copyFileSync(join(from, source, file), join(to, target, file));
   for (const file of Object.values(bin)) fs.chmodSync(join(to, target, file), 0o755);
-  // The code reads its version here, and bundlers read what they may leave out.
+  // The command reads its version here, and bundlers read what they may leave out.
   const text = JSON.stringify({ name, version, type: "module", sideEffects }, undefined, 2);
   fs.writeFileSync(join(to, target, "package.json"), `${text}\n`);
 }

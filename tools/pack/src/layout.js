@@ -8,7 +8,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 
 /**
- * @typedef {string | { readonly default: string, readonly types?: string, readonly node?: string, readonly browser?: Target }} Target
+ * @typedef {string | { readonly default: string, readonly types?: string, readonly browser?: Target }} Target
  *
  * @typedef {object} Manifest
  * @property {string} name
@@ -31,6 +31,8 @@ import { join, posix } from "node:path";
 
 /** Where Node.js finds the entry points, see `bundle.js`. */
 export const BUNDLE = "dist/bundle";
+/** The same as CommonJS, and the types for that form. */
+export const COMMONJS = "dist/commonjs";
 /** Their entry points need no second name: `sealane` is `@sealane/embedded`. */
 const AT_THE_TOP = ["@sealane/cli", "@sealane/embedded"];
 
@@ -55,21 +57,30 @@ export function readParts(root) {
 }
 
 /**
- * Returns the `exports` and `bin` that the package.json of `sealane` needs.
+ * Returns the fields of the package.json of `sealane` that lead to its files.
  * @param {readonly Part[]} parts
  */
 export function entryPoints(parts) {
-  /** @type {Record<string, Target>} */
+  /** @type {Record<string, string | object>} */
   const exports = {};
+  /** @type {Record<string, string[]>} */
+  const types = {};
   /** @type {Record<string, string>} */
   const bin = {};
   for (const { target, manifest } of parts) {
     if (!manifest.name.startsWith("@sealane/")) continue; // `sealane init` stands for `create-sealane`
     const prefix = AT_THE_TOP.includes(manifest.name) ? "." : manifest.name.replace("@sealane", ".");
-    for (const [path, entry] of offeredBy(manifest)) exports[prefix + path.slice(1)] = moved(entry, target);
+    for (const [path, entry] of offeredBy(manifest)) {
+      const name = prefix + path.slice(1);
+      exports[name] = moved(entry, target);
+      if (typeof entry !== "string") types[name.slice(2)] = [commonTypesOf(entry, target)];
+    }
     for (const [name, file] of Object.entries(manifest.bin ?? {})) bin[name] = posix.join(target, file);
   }
-  return { exports: { ...exports, "./package.json": "./package.json" }, bin };
+  // TypeScript ignores `exports` with `"moduleResolution": "node"`, the default for CommonJS up to 5.9.
+  const { "": [main] = [], ...others } = types;
+  const old = { main: `./${COMMONJS}/embedded-index.js`, types: main, typesVersions: { "*": others } };
+  return { ...old, exports: { ...exports, "./package.json": "./package.json" }, bin };
 }
 
 /**
@@ -82,17 +93,37 @@ function offeredBy({ exports = {} }) {
   );
 }
 
-/** @param {Target} entry @param {string} folder @returns {Target} */
+/**
+ * Node.js, Bun, Deno and bundlers can `require` a module. So their programs have one copy of each
+ * class. Only loaders like that of Jest get the CommonJS.
+ * @param {Target} entry @param {string} folder
+ */
 function moved(entry, folder) {
   const inFolder = (/** @type {string} */ file) => `./${posix.join(folder, file)}`;
   if (typeof entry === "string") return inFolder(entry);
   const { types = entry.default, browser } = entry;
+  const name = bundledName(folder, entry.default);
+  const [bundled, commonjs] = [`./${BUNDLE}/${name}.js`, `./${COMMONJS}/${name}.js`];
   return {
-    types: inFolder(types),
     ...(browser && { browser: inFolder(fileOf(browser)) }),
-    node: `./${BUNDLE}/${bundledName(folder, entry.default)}.js`,
-    default: inFolder(entry.default),
+    require: {
+      types: commonTypesOf(entry, folder),
+      node: { "module-sync": bundled, module: bundled, bun: bundled, deno: bundled, default: commonjs },
+      module: inFolder(entry.default),
+      default: commonjs,
+    },
+    default: { types: inFolder(types), node: bundled, default: inFolder(entry.default) },
   };
+}
+
+/** @param {Exclude<Target, string>} entry @param {string} folder */
+function commonTypesOf({ types, default: code }, folder) {
+  return `./${commonPlaceOf(posix.join(folder, types ?? code))}`;
+}
+
+/** `dist/kv/dist/index.d.ts` has a copy in `dist/commonjs/kv/dist`. @param {string} file */
+export function commonPlaceOf(file) {
+  return posix.join(COMMONJS, posix.relative("dist", file));
 }
 
 /**

@@ -11,6 +11,7 @@ import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
 import { makeRepository, ROOT, type Shell, sh, start } from "./machine.js";
 import { ANY_PORT, followReadme, newUser, submit } from "./new-user.js";
+import { TOOLS, testUsersTools } from "./users-tools.js";
 
 /** Downloads can take long, and so does everything on a busy machine. */
 const TIMEOUT_MS = 1_200_000;
@@ -147,6 +148,15 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       await page.getByRole("link", { name: "Open the console" }).click(WAIT);
       await page.locator(".acting", { hasText: "Acting as ada" }).waitFor(WAIT);
     });
+  });
+
+  describe("in the tools of its users", () => {
+    let project: Shell;
+    beforeAll(async () => {
+      project = await newUser(join(dir, "tools"));
+      await sh(`echo {} > package.json && npm install ${packed} ${TOOLS}`, project);
+    }, TIMEOUT_MS);
+    testUsersTools(() => ({ project, packed }));
   });
 
   test("the Containerfile's commands give a node that runs without root", async () => {

@@ -17,7 +17,10 @@ function pinned(names: readonly string[], prefix = "") {
 }
 
 test("the package.json at the root has the entry points and programs of all public packages", () => {
-  expect({ exports: sealane.exports, bin: sealane.bin }).toEqual(entryPoints(parts));
+  const { main, types, typesVersions, exports, bin } = sealane;
+  // The order of conditions matters.
+  expect(JSON.stringify(exports["."])).toBe(JSON.stringify(entryPoints(parts).exports["."]));
+  expect({ main, types, typesVersions, exports, bin }).toEqual(entryPoints(parts));
 });
 
 test("the package `sealane` exports no /internal path, and its own modules still reach one", () => {
@@ -48,6 +51,7 @@ test("bundlers may leave out what a program does not use, except for the web com
 
 test("all packages have one version, and the changelog begins with it", () => {
   expect(new Set(parts.map(({ manifest }) => manifest.version))).toEqual(new Set([sealane.version]));
+  expect(read("packages/node/src/host/shared/release.ts")).toContain(`name: "${sealane.version}"`);
   expect(/^## (\S+)/m.exec(read("CHANGELOG.md"))?.[1]).toBe(sealane.version);
 });
 
@@ -82,4 +86,17 @@ test("imports of other packages become relative, and other mentions do not", () 
     ' * import { map } from "sealane/kv";',
   ]);
   expect(() => withRelativeImports('import "@sealane/tidy/readme";', "dist/a.js", parts)).toThrow("is not public");
+});
+
+test("the README's two commands and the installation from git use no syntax that cmd lacks", () => {
+  const [, block] = /```sh\n(npx -y pnpm@12 dev.*?)\n```/s.exec(read("README.md"));
+  const workspace = ["apps/demo", "tools/pack", ...parts.map(({ source }) => source)];
+  const lines = [
+    ...block.split("\n"),
+    ...["dev", "test", "build", "prepare", "prepack"].map((name) => sealane.scripts[name]),
+    ...workspace.map((folder) => readManifest(join(ROOT, folder)).scripts.build),
+  ];
+  // cmd has `&&`, but no comments, single quotes, patterns, or variables before a command.
+  const PORTABLE = /^(node|npx|pnpm|tsc|vite|vitest)( [\w@./=-]+)*$/;
+  expect(lines.flatMap((line) => line.split(" && ")).filter((command) => !PORTABLE.test(command))).toEqual([]);
 });

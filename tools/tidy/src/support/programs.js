@@ -14,6 +14,7 @@ import { fileURLToPath } from "node:url";
  * @property {string} [npm] - The package of its own makers at npm, if that of conda-forge is too old.
  * @property {readonly string[]} [probe] - With these arguments it ends with 0 if it can do its job.
  * @property {() => readonly string[]} [places] - Where it may be, instead of the PATH.
+ * @property {boolean} [isDeep] - It is large, and only the deep run needs it.
  * @property {string} [variable] - The environment variable that can name its place.
  */
 
@@ -41,6 +42,7 @@ export const PROGRAMS = {
   },
   curl: { debian: ["curl"] },
   deno: { conda: "deno" },
+  flock: { debian: ["util-linux"] },
   git: { debian: ["git"] },
   go: {
     debian: ["golang-go", "golang-golang-x-mod-dev"],
@@ -72,6 +74,7 @@ export const PROGRAMS = {
   // The system must also let this user make namespaces. A container needs `--privileged` for that.
   unshare: { debian: ["util-linux"], probe: ["--map-root-user", "--net", "--mount", "true"] },
   weed: { conda: "seaweedfs" },
+  wine: { debian: ["wine", "wine64"], isDeep: true },
 };
 
 /** @type {Map<string, string>} */
@@ -84,7 +87,8 @@ const found = new Map();
  */
 export function program(name) {
   const path = found.get(name) ?? findProgram(name);
-  if (path === undefined) throw new Error(`${missing(name)} "node .ci/install.js" installs all that tests need.`);
+  if (path === undefined)
+    throw new Error(`${missing(name)} "node .ci/install.js --deep" installs all that tests need.`);
   found.set(name, path);
   return path;
 }

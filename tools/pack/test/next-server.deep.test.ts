@@ -1,0 +1,90 @@
+/**
+ * What takes too long for CI: Next.js as a server of its own and with hot reloads, and all types.
+ */
+import { cp, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { freePorts } from "../../../packages/node/src/testing.js";
+import { packBuilt } from "./built-package.js";
+import { type Shell, sh } from "./machine.js";
+import { newUser } from "./new-user.js";
+import { NEXT_ENV, PRINTED, ROUTE, serving, TOOLS, writeFiles } from "./users-tools.js";
+
+const dir = await mkdtemp(join(tmpdir(), "sealane-next-"));
+let project: Shell;
+let packed = "";
+
+/** It opens the ledger at its top, and never closes it. */
+const feeModule = (fee: number, more = "") => `
+  import { open } from "sealane";
+  import { map, u64, utf8Text } from "sealane/kv";
+  import { defineApp, everyone, write } from "sealane/node/app";
+  const counts = map("counts", { key: utf8Text, value: u64 });
+  const charge = write({ allow: everyone, handler(tx) {
+    tx.map(counts).put("all", (tx.map(counts).get("all") ?? 0) + 1);
+    return "fee ${fee}, number " + tx.map(counts).get("all");
+  } });
+  export const ledger = await open("./fees", { app: defineApp({ name: "fees", endpoints: { "POST /fees": charge, ${more} } }) });`;
+const feeRoute = (path = "/fees") => `
+  import { ledger } from "../../fees.js";
+  export const dynamic = "force-dynamic";
+  export const GET = async () => new Response((await ledger.call("POST ${path}")).result);`;
+const FEE_PAGE = `
+  import { ledger } from "../../fees.js";
+  export const dynamic = "force-dynamic";
+  export default async function Page() { return (await ledger.call("POST /fees")).result; }`;
+
+beforeAll(async () => {
+  packed = await packBuilt(join(dir, "package"));
+  project = await newUser(join(dir, "project"), NEXT_ENV);
+  await writeFiles(project.cwd, {
+    "package.json": "{}",
+    "next.config.mjs": 'export default { output: "standalone" };',
+    "fees.js": feeModule(1),
+    "app/example/route.js": ROUTE,
+    "app/fee/route.js": feeRoute(),
+    "app/layout.js": "export default ({ children }) => <html><body>{children}</body></html>;",
+    "app/shown/page.js": FEE_PAGE,
+  });
+  await sh(`npm install ${packed} ${TOOLS}`, project);
+});
+afterAll(() => rm(dir, { recursive: true, force: true }));
+
+test.each(["--turbopack", "--webpack"])("a standalone server of %s runs far from its project", async (bundler) => {
+  await sh(`rm -rf .next fees && npx next build ${bundler}`, project);
+  const cwd = join(dir, `server${bundler}`);
+  await cp(join(project.cwd, ".next/standalone"), cwd, { recursive: true, verbatimSymlinks: true });
+  // The build has opened the ledger. Its keys must not get into an image.
+  expect(await sh("find . -name '*.private.*' -o -name '@aws-sdk'", { cwd })).toBe("");
+  const [port] = await freePorts(1);
+  const get = await serving("node server.js", { cwd, env: { PORT: `${port}` } });
+  expect(await get("example")).toBe(PRINTED);
+  // A page and a route have a copy of the package each.
+  expect(await get("fee")).toBe("fee 1, number 1");
+  expect(await get("shown")).toContain("fee 1, number 2");
+  expect(await get("fee")).toBe("fee 1, number 3");
+});
+
+test("after a hot reload the new handlers run, and git sees no key", async () => {
+  await sh("rm -rf .next fees && git init -q", project);
+  const get = await serving("npx next dev --hostname 127.0.0.1 --port 0", project);
+  const until = (route: string) => expect.poll(() => get(route), { timeout: 120_000, interval: 200 });
+  expect(await get("fee")).toBe("fee 1, number 1");
+  await writeFiles(project.cwd, { "fees.js": feeModule(2) });
+  await until("fee").toMatch(/^fee 2,/);
+  await writeFiles(project.cwd, {
+    "fees.js": feeModule(3, '"POST /more": charge'),
+    "app/more/route.js": feeRoute("/more"),
+  });
+  await until("more").toMatch(/^fee 3,/);
+  const number = Number(/\d+$/.exec(await get("fee")));
+  expect(await get("shown")).toContain(`fee 3, number ${number + 1}`);
+  expect(await sh("git status --porcelain --untracked-files=all fees", project)).toBe("");
+});
+
+test("each entry point has the right types for each resolution", async () => {
+  // These are files to copy or to serve.
+  const files = "receipt/sealane-receipt.js receipt/receipt.html sim/simulator.html verify/verify.py";
+  await sh(`npx attw ${packed} --exclude-entrypoints ${files}`, project);
+});

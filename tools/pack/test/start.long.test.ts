@@ -1,0 +1,20 @@
+/** A short program spends most of its time on compiling what `open` loads. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { ROOT } from "./machine.js";
+
+/** It is about 1.07 MB today. zod, the portable curves or the verifier would each add 100 kB. */
+const BYTES_MAX = 1_150_000;
+
+test("`open` loads only what a write needs, and no other package", () => {
+  const files = new Set(["./embedded-index.js"]);
+  let code = "";
+  for (const file of files) {
+    const text = readFileSync(join(ROOT, "tools/pack/dist/dist/bundle", file), "utf8");
+    for (const [, other] of text.matchAll(/^(?:import|export) (?:.* from )?"(?!node:)(.*)";$/gm)) files.add(other);
+    code += text;
+  }
+  expect(code.length).toBeLessThan(BYTES_MAX);
+  expect(code).not.toMatch(/ZodError|import\.meta/);
+});
