@@ -45,7 +45,9 @@ test("certificates and keys are read from PEM", async () => {
 test("an error names the file and the reason", async () => {
   await expect(readText(join(dir, "none"), "x")).rejects.toThrow("there is no such file");
   await expect(readText(dir, "x")).rejects.toThrow("it is a directory");
-  await expect(readText(join(await file("plain", ""), "below"), "x")).rejects.toThrow("not a directory");
+  await expect(readText(join(await file("plain", ""), "below"), "x")).rejects.toThrow(
+    process.platform === "win32" ? "no such file" : "not a directory",
+  );
   await expect(readText(await file("binary", Uint8Array.of(0xff, 0xd8)), "x")).rejects.toThrow("is not UTF-8");
   const huge = await file("huge", "");
   await truncate(huge, 5 * 1024 * 1024);

@@ -76,16 +76,19 @@ test.each<[unknown, string]>([
   expect(err).toContain(reason);
 });
 
-test.each<[string[], Record<string, string>?]>([
-  [["start", ...SNP, "--app", at("data", "app.mjs")]],
-  [["start", ...SNP, "--app", at("linked.mjs")]],
-  [["recover", "--majority-is-lost", ...SNP], { SEALANE_APP: at("data", "app.mjs") }],
-  [["start", "--config", at("image.yaml")]],
-  [["start", "--config", at("data", "node.yaml")]],
-  [["start", ...SNP], { SEALANE_CONFIG: at("data", "lying.yaml") }],
-  [["boot", ...SNP, "--config", at("data", "lying.yaml")]],
-  [["config", "check", at("image.yaml")]],
-])("code and settings of the host are refused, case %#", async (args, env) => {
+// Attested nodes run only on Linux, and Windows treats links in another way.
+test
+  .skipIf(process.platform === "win32")
+  .each<[string[], Record<string, string>?]>([
+    [["start", ...SNP, "--app", at("data", "app.mjs")]],
+    [["start", ...SNP, "--app", at("linked.mjs")]],
+    [["recover", "--majority-is-lost", ...SNP], { SEALANE_APP: at("data", "app.mjs") }],
+    [["start", "--config", at("image.yaml")]],
+    [["start", "--config", at("data", "node.yaml")]],
+    [["start", ...SNP], { SEALANE_CONFIG: at("data", "lying.yaml") }],
+    [["boot", ...SNP, "--config", at("data", "lying.yaml")]],
+    [["config", "check", at("image.yaml")]],
+  ])("code and settings of the host are refused, case %#", async (args, env) => {
   const { code, err } = await command(args, env);
   expect([code, err]).toEqual([2, expect.stringContaining("leads into the data directory")]);
 });
@@ -95,7 +98,7 @@ test("a restore takes no file of secrets", async () => {
   expect([code, err]).toEqual([2, expect.stringContaining("--secrets cannot be used")]);
 });
 
-test.each([
+test.skipIf(process.platform === "win32").each([
   ["start", "--member-cert", LINK],
   ["start", "--member-cert", at("image.pem"), "--member-encryption-key", LINK],
   ["start", "--endorsements", LINK],
@@ -106,14 +109,14 @@ test.each([
   expect((await command([...args, ...SNP])).err).toContain("is a symbolic link");
 });
 
-test("host.json is no link", async () => {
+test.skipIf(process.platform === "win32")("host.json is no link", async () => {
   const args = hostAsks(at("linking"), {});
   rmSync(at("linking", "host.json"));
   symlinkSync(at("image.pem"), at("linking", "host.json"));
   expect((await command(args)).err).toContain("is a symbolic link");
 });
 
-test("one command founds, joins, recovers and restores", async () => {
+test.skipIf(process.platform === "win32")("one command founds, joins, recovers and restores", async () => {
   const first = await boot([...hostAsks(at("first"), FOUNDING), "--monitor", "127.0.0.1:0"]);
   const service = { ...ANY_PORTS, "service-cert": readFileSync(first.serviceCertificate, "utf8") };
   const second = await boot(hostAsks(at("second"), { ...service, way: "join", url: first.apiUrl }));

@@ -27,27 +27,35 @@ function typed(line: string, env = {}): Promise<Ended> {
   return command(words, "", env);
 }
 
-test("a new service says how to use it, and a new node how to trust it", async () => {
-  const dir = await mkdtemp(join(tmpdir(), "first steps-")); // a shell needs quotes for it
-  onTestFinished(() => rm(dir, { recursive: true }));
-  const told = await start(["start", "--data-dir", join(dir, "node0")], /sealane get/);
-  const [settings = "", put = "", get = ""] = told.slice(-3);
-  const env = Object.fromEntries(
-    [...settings.matchAll(/(SEALANE_\w+)=(?:'([^']*)'|(\S+))/g)].map(([, name, quoted, plain]) => [
-      name,
-      quoted ?? plain,
-    ]),
-  );
-  expect(await typed(put, env)).toMatchObject({ code: 0, out: [expect.stringMatching(/^\d+\.\d+ ship-1$/)], err: "" });
-  expect(await typed(get, env)).toEqual({ code: 0, out: ['{"name":"Vega"}'], err: "" });
-  const never = await typed("sealane history key ship-2", env);
-  expect(never).toMatchObject({ code: 1, out: [], err: expect.stringMatching(ONE_LINE) });
+// The test `windows` of the deep run pastes these lines into cmd.
+test.skipIf(process.platform === "win32")(
+  "a new service says how to use it, and a new node how to trust it",
+  async () => {
+    const dir = await mkdtemp(join(tmpdir(), "first steps-")); // a shell needs quotes for it
+    onTestFinished(() => rm(dir, { recursive: true }));
+    const told = await start(["start", "--data-dir", join(dir, "node0")], /sealane get/);
+    const [settings = "", put = "", get = ""] = told.slice(-3);
+    const env = Object.fromEntries(
+      [...settings.matchAll(/(SEALANE_\w+)=(?:'([^']*)'|(\S+))/g)].map(([, name, quoted, plain]) => [
+        name,
+        quoted ?? plain,
+      ]),
+    );
+    expect(await typed(put, env)).toMatchObject({
+      code: 0,
+      out: [expect.stringMatching(/^\d+\.\d+ ship-1$/)],
+      err: "",
+    });
+    expect(await typed(get, env)).toEqual({ code: 0, out: ['{"name":"Vega"}'], err: "" });
+    const never = await typed("sealane history key ship-2", env);
+    expect(never).toMatchObject({ code: 1, out: [], err: expect.stringMatching(ONE_LINE) });
 
-  const service = ["--url", env.SEALANE_URL ?? "", "--service-cert", env.SEALANE_SERVICE_CERT ?? ""];
-  const asked = await start(["join", ...service, "--data-dir", join(dir, "node1")], /sealane trust/);
-  const trust = (asked.at(-1) ?? "").replace("MEMBER_KEY.pem", `'${join(dir, "node0", "member0.private.pem")}'`);
-  let trusted = await typed(trust);
-  while (trusted.err.includes("asks to join")) trusted = await typed(trust); // Its request may still be under way.
-  expect(trusted).toMatchObject({ code: 0, out: [expect.stringMatching(/^accepted in /)], err: "" });
-  await expect.poll(() => asked.at(-1)).toMatch(/takes part/);
-});
+    const service = ["--url", env.SEALANE_URL ?? "", "--service-cert", env.SEALANE_SERVICE_CERT ?? ""];
+    const asked = await start(["join", ...service, "--data-dir", join(dir, "node1")], /sealane trust/);
+    const trust = (asked.at(-1) ?? "").replace("MEMBER_KEY.pem", `'${join(dir, "node0", "member0.private.pem")}'`);
+    let trusted = await typed(trust);
+    while (trusted.err.includes("asks to join")) trusted = await typed(trust); // Its request may still be under way.
+    expect(trusted).toMatchObject({ code: 0, out: [expect.stringMatching(/^accepted in /)], err: "" });
+    await expect.poll(() => asked.at(-1)).toMatch(/takes part/);
+  },
+);

@@ -47,7 +47,7 @@ test("cosigns one of many forks that come at once, and keeps it and its key over
   expect(answers.find(({ ok }) => !ok)?.headers.get("content-type")).toBe("text/x.tlog.size");
   expect(await command(argsFor(dir))).toMatchObject({ code: 1, err: expect.stringContaining("already runs") });
   expect(await first.stop()).toBe(0);
-  expect((await stat(join(dir, "witness.private.key"))).mode & 0o077).toBe(0);
+  if (process.platform !== "win32") expect((await stat(join(dir, "witness.private.key"))).mode & 0o077).toBe(0);
 
   const { key, url, io, stop } = await start(dir);
   expect(key).toBe(first.key);

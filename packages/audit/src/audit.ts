@@ -1,7 +1,9 @@
 /** An audit log that is open. Each method leaves its work to the file of that subject. */
+
 import { Proofs } from "@sealane/client";
 import { errorMessage, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
+import { isDate } from "@sealane/wire/internal";
 import { ACKNOWLEDGEABLE, type Acknowledgeable, acknowledge, check, type Report } from "./check.js";
 import { type Database, queryAlone, queryWithin } from "./database.js";
 import { type EraseOptions, erase, tablesWith } from "./erase.js";
@@ -187,8 +189,7 @@ export class Audit {
    */
   async expire(options: ExpireOptions): Promise<Expiry> {
     const { before } = options;
-    if (!(before instanceof Date) || Number.isNaN(before.getTime()))
-      throw misuse(new TypeError('"before" must be a Date'));
+    if (!isDate(before) || Number.isNaN(before.getTime())) throw misuse(new TypeError('"before" must be a Date'));
     isDryRun(options);
     return this.#deciding(async () => {
       await requireDecided(this.#log);

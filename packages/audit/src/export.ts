@@ -1,5 +1,7 @@
 /** Writes the auditor's file of a log, of one table or of one row (docs/spec/audit-log.md §4). */
+
 import { auditFileEnd, auditFilePage, auditFileStart, DEPTH, EVENTS_FORMAT_2, Notices } from "@sealane/receipt/audit";
+import { isDate } from "@sealane/wire/internal";
 import { type Compared, compare, isBack, lastBefore, noticePages, readNotices } from "./compare.js";
 import { AuditError, misuse } from "./errors.js";
 import { isWhole } from "./event.js";
@@ -44,7 +46,7 @@ export async function* exportFile(
   subject: Subject | undefined,
 ): AsyncGenerator<string, void> {
   const { record, at } = options;
-  const until = at instanceof Date ? new Date(at.getTime() + 1) : (options.until ?? now);
+  const until = isDate(at) ? new Date(at.getTime() + 1) : (options.until ?? now);
   const choice = subject && (await choose(log, subject, options, until, await readNotices(log, now)));
   yield auditFileStart(serviceCertificate);
   yield auditFilePage(JSON.stringify({ format: EVENTS_FORMAT_2, log: log.name, ...choice?.scope }));

@@ -2,10 +2,12 @@
  * Verifies receipts and proofs before the caller gets them. A page loads this file, and the
  * verifier with it, when it first asks for one.
  */
+
 import { type Invalid, verify } from "@sealane/verify";
 import { bundleText, USERS_MAP } from "@sealane/verify/parts";
 import { formatTxId, migrationOf, utf8 } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
+import { isDate } from "@sealane/wire/internal";
 import { ClientError, malformed } from "./errors.js";
 import type { ProofRequest, ReceiptChecks, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
 import type { Client } from "./interface.js";
@@ -42,7 +44,7 @@ export async function checkReceipt(txId: string, receipt: Uint8Array, checks: Re
 
 /** @throws {ClientError} `bad-receipt` when the proof is false, or answers another question. */
 export async function getProof(client: Client, subject: Subject, request: ProofRequest): Promise<VerifiedProof> {
-  if (typeof request !== "object" || request instanceof Date) throw malformed("give the moment as { at }");
+  if (typeof request !== "object" || isDate(request)) throw malformed("give the moment as { at }");
   const { at, record, callers, signal, timeoutMs, as } = request;
   const trust = trustOf(client, request);
   const query = { at: at === undefined ? undefined : momentText(at) };

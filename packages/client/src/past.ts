@@ -1,6 +1,8 @@
 /** What the questions about the past and its proofs have in common. */
+
 import { type Moment, type ReceiptCrypto, webCrypto } from "@sealane/verify/parts";
 import { base64, equalBytes, errorCode, fieldsOf, formatTxId, parseTxId, utf8 } from "@sealane/wire";
+import { isDate } from "@sealane/wire/internal";
 import { endpointPath } from "./endpoint-path.js";
 import { ClientError, malformed } from "./errors.js";
 import type { At, Subject, TrustOptions } from "./evidence-types.js";
@@ -78,7 +80,7 @@ export function momentText(at: At): string {
 }
 
 export function timeOf(date: Date): number {
-  if (date instanceof Date && date.getTime() >= 0 && date.getUTCFullYear() <= 9999) return date.getTime();
+  if (isDate(date) && date.getTime() >= 0 && date.getUTCFullYear() <= 9999) return date.getTime();
   throw malformed("a time is a Date in the years 1970 to 9999");
 }
 

@@ -32,8 +32,8 @@ const PATIENCE_MS_MAX = 60_000;
 const NOBODY: SocketHandlers = { opened() {}, received() {}, closed() {} };
 
 export interface HoldingOptions extends HolderOptions {
-  /** The program's own function, which `clock` calls. */
-  readonly givenClock: unknown;
+  /** The program's own functions, which `clock` and `observer` call. */
+  readonly given: Pick<Neighbour, "clock" | "observer">;
 }
 
 export interface AccessOptions extends HoldingOptions {
@@ -136,12 +136,12 @@ export class Access implements Platform {
 
   /** After a hot reload, the handles with the old handlers become guests of this one. */
   async #joinNeighbours(folder: string): Promise<void> {
-    const { app, clock, givenClock } = this.#options;
+    const { app, clock, given } = this.#options;
     if (this.#closing.signal.aborted) return;
     this.#self = {
       folder,
       app: app === recordsApp ? undefined : app,
-      clock: givenClock,
+      ...given,
       version: versionOf(app, clock !== undefined),
       hold: async () => (this.isOpen ? this.#start() : undefined),
       giveWay: () => this.release().catch(() => {}), // The next holder reports what is wrong.

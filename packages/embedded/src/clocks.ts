@@ -2,6 +2,7 @@
 import { performance } from "node:perf_hooks";
 import { clearTimeout, setTimeout } from "node:timers";
 import type { Clock } from "@sealane/client";
+import { errorMessage } from "@sealane/wire";
 
 /** A clock that is merely corrected goes back by less than this. */
 export const BACK_MS_MAX = 1_000;
@@ -27,7 +28,7 @@ export function pause(ms: number, isBackground = false): Promise<void> {
 export function checkedClock(clock: () => number | Date): () => number {
   let latestMs = 0;
   const read = (): number => {
-    const timeMs = Math.floor(typeof clock === "function" ? Number(clock() ?? Number.NaN) : Number.NaN);
+    const timeMs = Math.floor(typeof clock === "function" ? Number(ask(clock) ?? Number.NaN) : Number.NaN);
     if (!(timeMs >= 0 && timeMs <= TIME_MS_MAX))
       throw new TypeError('"clock" must be a function that returns a Date, or the ms since 1970');
     if (timeMs < latestMs - BACK_MS_MAX) warnOfEarlierClock(timeMs, latestMs);
@@ -36,6 +37,14 @@ export function checkedClock(clock: () => number | Date): () => number {
   };
   read();
   return read;
+}
+
+function ask(clock: () => number | Date): number | Date {
+  try {
+    return clock();
+  } catch (cause) {
+    throw new TypeError(`"clock" has thrown: ${errorMessage(cause)}`, { cause });
+  }
 }
 
 export function warnOfEarlierClock(clockMs: number, ledgerMs: number): void {

@@ -99,10 +99,12 @@ async function makeFolder(guests: string): Promise<boolean> {
 async function listen(guests: string, server: Server): Promise<Pick<Door, "address" | "problem">> {
   const name = randomBytes(8).toString("hex");
   const at = (path: string) =>
-    new Promise<void>((resolve, reject) =>
+    new Promise<void>((resolve, reject) => {
       // Without `exclusive`, workers of `node:cluster` would share one socket.
-      server.on("error", reject).listen({ path, exclusive: true }, resolve),
-    );
+      server.on("error", reject).listen({ path, exclusive: true }, resolve);
+      // The callback needs `process.nextTick`, which the fake timers of Sinon stop.
+      if (server.listening) resolve();
+    });
   const inFolder = () => withShortPath(guests, (short) => at(join(short, name))).then(() => name);
   const outside = (path: string) => () => at(path).then(() => path);
   const temporary = [tmpdir(), "/tmp"].map((folder) => join(folder, `sealane-${name}`));

@@ -38,6 +38,8 @@ export class Holder implements OwnHolder {
   readonly #node: EmbeddedNode;
   readonly #version: string;
   readonly #secret = newSecret();
+  /** Jest empties the globals of a test file, while a holder that it has forgotten still runs. */
+  readonly #holders = neighbours().holders;
   readonly #guests = new Set<Socket>();
   #server: Server | undefined;
   #closeDoor = async (): Promise<void> => {};
@@ -51,7 +53,7 @@ export class Holder implements OwnHolder {
     this.ended = node.closed
       .catch(() => {})
       .then(() => {
-        neighbours().holders.delete(this.#secret);
+        this.#holders.delete(this.#secret);
         this.#server?.close();
         for (const guest of this.#guests) guest.destroy();
       });
@@ -98,7 +100,7 @@ export class Holder implements OwnHolder {
   async #listen(): Promise<void> {
     this.#server = createServer((socket) => this.#handleGuest(socket)).unref();
     this.#server.maxConnections = GUESTS_MAX;
-    neighbours().holders.set(this.#secret, this);
+    this.#holders.set(this.#secret, this);
     this.#closeDoor = await openDoor(this.#options.folder, this.#secret, this.#server);
   }
 

@@ -12,7 +12,9 @@ export interface Neighbour {
   readonly folder: string;
   /** Undefined for the default application. */
   readonly app: { readonly name: string } | undefined;
+  /** The program's own functions, which only a holder calls. */
   readonly clock: unknown;
+  readonly observer: unknown;
   /** From `versionOf`. */
   readonly version: string;
   /** Starts its node, unless a process has the folder. */
@@ -66,5 +68,7 @@ export function successorOf(handle: Neighbour | undefined): Neighbour | undefine
 function replaces(later: Neighbour, earlier: Neighbour): boolean {
   // Records may get an application. A folder refuses every other change of its name.
   const fits = earlier.app === undefined || earlier.app.name === later.app?.name;
-  return later.folder === earlier.folder && fits && (later.app !== earlier.app || later.clock !== earlier.clock);
+  const hasOtherObserver = later.observer !== undefined && later.observer !== earlier.observer;
+  const differs = later.app !== earlier.app || later.clock !== earlier.clock || hasOtherObserver;
+  return later.folder === earlier.folder && fits && differs;
 }

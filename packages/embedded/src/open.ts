@@ -10,6 +10,7 @@ import { checkedClock } from "./clocks.js";
 import { FolderClient } from "./folder-client.js";
 import { listener } from "./listener.js";
 import { headersFor } from "./naming.js";
+import { warnInNext } from "./next-js.js";
 import { makeTemporary, removeTemporary } from "./temporary.js";
 
 export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers" | "gather"> {
@@ -76,6 +77,7 @@ export async function open(folder: string | URL, options: OpenOptions = {}): Pro
   const given = typeof fieldsOf(folder).href === "string" ? fileURLToPath(folder) : folder;
   if (typeof given !== "string" || given === "") throw new TypeError("open needs the path of a folder");
   if (/^~([/\\]|$)/.test(given)) throw new TypeError("only a shell knows what ~ means. Use `homedir` of node:os");
+  warnInNext(given);
   return start(resolve(given), false);
 }
 
@@ -110,7 +112,7 @@ function checked(name: string, options: OpenOptions, names: readonly string[]) {
   if (typeof create !== "boolean") throw new TypeError('"create" must be true or false');
   const named = as === undefined ? undefined : headersFor(as);
   const settings = { ...rest, urls: [], headers: named ? () => ({ ...headers?.(), ...named }) : headers };
-  const time = { givenClock: clock, clock: clock === undefined ? undefined : checkedClock(clock) };
+  const time = { given: { clock, observer }, clock: clock === undefined ? undefined : checkedClock(clock) };
   const holding = { app, ...time, isVisitor: visit, create, observer: observer && listener("observer", observer) };
   return (folder: string, isTemporary: boolean) =>
     FolderClient.open(settings, { folder, isTemporary, ...holding }, checkpoints);

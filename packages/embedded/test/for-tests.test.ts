@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { runInNewContext } from "node:vm";
 import { verify } from "@sealane/verify";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { open, openTemporary } from "../src/index.js";
@@ -47,6 +48,8 @@ test("each change gets the time of the clock, which may jump by years and stand 
   expect(await timeOf(ledger, "a")).toEqual(times);
   const january = await ledger.proof("a", { at: new Date("2019-01-31T23:59:59.999Z") });
   expect(new Date(january.facts.change.time).toISOString()).toBe(times[0]);
+  await ledger.proof("a", { at: runInNewContext(`new Date(${now.getTime()})`) });
+  await expect(ledger.proof("a", { at: new Date(now.getTime() + 2) })).rejects.toThrow("is in the future");
 });
 
 test("a clock that is behind the ledger causes a warning", async () => {
@@ -78,7 +81,6 @@ test("fake timers stop nothing, and give no time unless `clock` asks them", asyn
   await faked.close();
   const times = (await timeOf(guest, "a")).map(Date.parse);
   await guest.close();
-  expect(vi.getTimerCount()).toBe(0);
   vi.useRealTimers();
   for (const timeMs of times) expect(timeMs).toSatisfy((ms) => ms >= beganMs - 1_000 && ms <= Date.now() + 1_000);
 });

@@ -1,7 +1,7 @@
 /** The folder lies among the files of a project, where git, editors and the system work too. */
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { open } from "../src/index.js";
 import { newFolder, opened } from "./support.js";
 
@@ -39,4 +39,27 @@ test("the folder keeps git out, and an owner may decide otherwise later", async 
 
 test.each(["~", "~/ledger", "~\\ledger"])("%s is refused, because it is not the home folder", async (path) => {
   await expect(open(path)).rejects.toThrow(/only a shell/);
+});
+
+test("in Next.js, a path that a build would copy or delete causes a warning", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => {
+    warn.mockRestore();
+    vi.unstubAllEnvs();
+  });
+  const paths = [
+    join(process.cwd(), "data", "none"),
+    join(await newFolder(), ".next/standalone/none"),
+    "./none",
+    await newFolder(),
+  ];
+  const tryAll = () => Promise.allSettled(paths.map((path) => open(path, { create: false })));
+  await tryAll();
+  expect(warn).not.toHaveBeenCalled();
+  vi.stubEnv("NEXT_RUNTIME", "nodejs");
+  await tryAll().then(tryAll);
+  expect(warn.mock.calls.map(([text]) => text)).toEqual([
+    expect.stringMatching(/private keys.* Write "\.\/data\/none"/),
+    expect.stringContaining("will delete the ledger"),
+  ]);
 });

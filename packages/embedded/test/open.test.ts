@@ -9,6 +9,7 @@ import { freePorts } from "@sealane/node/testing";
 import { verify } from "@sealane/verify";
 import { expect, onTestFinished, test } from "vitest";
 import { vote } from "../../node/src/host/vote.js";
+import { readDoor, withPath } from "../src/door.js";
 import { open as openFolder } from "../src/index.js";
 import { newFolder, overSockets } from "./support.js";
 
@@ -24,6 +25,11 @@ const endpoints = {
 };
 const app = defineApp({ name: "notes", inspect: role("clerk"), endpoints });
 const clerk = { id: "zoë, 100%", roles: ["clerk"] };
+
+/** On Windows a folder has the rights of the one above it. */
+async function expectPrivate(folder) {
+  if (process.platform !== "win32") expect((await stat(folder)).mode & 0o777).toBe(0o700);
+}
 
 async function open(folder, options = {}) {
   const ledger = await openFolder(folder, options);
@@ -48,7 +54,7 @@ test("a proof names the caller as the program's word, and the folder is private"
 
   const serviceCertificate = await readFile(join(folder, "service.pem"));
   expect(await verify(proof, { serviceCertificate })).toMatchObject({ result: "proven" });
-  expect((await stat(folder)).mode & 0o777).toBe(0o700);
+  await expectPrivate(folder);
   expect((await readdir(folder, { recursive: true })).filter((name) => /socket|lock|occupant/.test(name))).toEqual([]);
   expect((await (await open(folder)).get("invoice-1")).value).toEqual({ total: 900 });
 });
@@ -60,7 +66,7 @@ test.each(["over a socket", "directly"])(
     const folder = await newFolder("x".repeat(120));
     await mkdir(folder, { mode: 0o755 });
     const [first, second] = await Promise.all([open(folder), open(folder)]);
-    expect((await stat(join(folder, "guests"))).mode & 0o777).toBe(0o700);
+    await expectPrivate(join(folder, "guests"));
     const guest = await open(folder);
     const news = guest.changes({ watch: true });
     await guest.put("large", "x".repeat(900_000));
@@ -129,8 +135,9 @@ test("mistakes are refused before anything is made, and garbage ends only its ow
   expect(() => connect({ urls: ["https://127.0.0.1:1"], as: "ada" })).toThrow(/embedded/);
 
   const ledger = await open(folder);
+  const { address } = await readDoor(folder);
   for (const garbage of ["\0\0\0\x01{", "\x7f\0\0\0"])
-    await once(connectSocket(join(folder, "guests/socket")).end(garbage).resume(), "close");
+    await withPath(folder, address, (path) => once(connectSocket(path).end(garbage).resume(), "close"));
   await ledger.put("still", "there");
 });
 

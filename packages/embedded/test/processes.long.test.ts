@@ -24,6 +24,15 @@ test("a program prints nothing, has no port and no signal handler, and ends with
   expect(await readdir(`${folder}0`)).not.toContain("occupant");
 });
 
+test("a lone program needs no `process.nextTick`, which Sinon fakes too", async () => {
+  const program = `${IMPORT} process.nextTick = () => {};
+    const ledger = await open(process.argv[1], { timeoutMs: 60_000 });
+    await ledger.put("a", 1);
+    await ledger.close();
+    process.exitCode = 7;`;
+  await expect(run("--input-type=module", "-e", program, await newFolder())).rejects.toMatchObject({ code: 7 });
+});
+
 test("a guest of a suspended holder gives up in time, and never takes the folder", async () => {
   const folder = await newFolder();
   const program = `${IMPORT} await open(process.argv[1]); console.log(); setInterval(() => {}, 1000);`;

@@ -33,9 +33,13 @@ test("the newest handlers run for all handles, also with new endpoints and by an
   expect(await feeOf(first)).toBe(1);
   const second = await open(folder, { app: appWith(2) });
   expect([await feeOf(first), await feeOf(second)]).toEqual([2, 2]);
-  await symlink(folder, `${folder}-link`, "junction");
+  // Not every Windows can make a link.
+  const link = await symlink(folder, `${folder}-link`, "junction").then(
+    () => `${folder}-link`,
+    () => folder.toUpperCase(),
+  );
   const more = { "GET /new": read({ allow: everyone, handler: () => "new" }) };
-  const third = await open(`${folder}-link`, { app: appWith(3, more) });
+  const third = await open(link, { app: appWith(3, more) });
   expect([await feeOf(first), await feeOf(second), await third.call("GET /new")]).toEqual([3, 3, "new"]);
   await third.close();
   expect([await feeOf(first), await first.call("GET /count")]).toEqual([2, 6]);
@@ -70,7 +74,7 @@ test("the old handlers continue if the new ones cannot start", async () => {
   expect(await feeOf(first)).toBe(1);
 });
 
-test("the same handlers take nothing over", async () => {
+test("the same handlers take nothing over, and a new observer does", async () => {
   const folder = await newFolder();
   const starts = [];
   const observer = ({ type, role }) => type === "role" && role === "primary" && starts.push(role);
@@ -78,4 +82,24 @@ test("the same handlers take nothing over", async () => {
   const second = await open(folder, { observer });
   await first.put("a", 1);
   expect([(await second.get("a")).value, starts.length]).toEqual([1, 1]);
+
+  const heard = [];
+  await open(folder, { observer: ({ type }) => heard.push(type) });
+  await first.put("a", 2);
+  expect(heard).toContain("appended");
 });
+
+test.each([[["y"]], [["x", "w", "z"]], [["z", "x"]], [["x"]]])(
+  "the migrations %j do not open the data of x and z",
+  async (names) => {
+    const folder = await newFolder();
+    const appOf = (all) =>
+      appWith(1, {}, { migrations: all.map((name) => migration(name, { map: totals, each() {} })) });
+    const first = await open(folder, { app: appOf(["x", "z"]) });
+    await expect(open(folder, { app: appOf(names) })).rejects.toMatchObject({
+      code: "other-app",
+      message: expect.stringMatching(/has run "[xz]" as migration [12], /),
+    });
+    expect(await feeOf(first)).toBe(1);
+  },
+);

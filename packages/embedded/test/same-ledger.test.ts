@@ -36,7 +36,10 @@ const HARMS = {
   "loses its keys": (folder) => remove(folder, "node.private.json"),
 };
 
-test.each(Object.keys(HARMS).flatMap((harm) => ["holder", "guest", "neighbour"].map((who) => [harm, who])))(
+// Windows lets nobody remove or move a folder whose lock is open.
+test
+  .skipIf(process.platform === "win32")
+  .each(Object.keys(HARMS).flatMap((harm) => ["holder", "guest", "neighbour"].map((who) => [harm, who])))(
   "when the folder %s, a %s confirms nothing more",
   async (harm, who) => {
     const folder = await newFolder();
@@ -59,7 +62,9 @@ test.each(Object.keys(HARMS).flatMap((harm) => ["holder", "guest", "neighbour"].
   },
 );
 
-test.each(["is removed", "is replaced by an older copy", "is overwritten with an older copy"])(
+test
+  .skipIf(process.platform === "win32")
+  .each(["is removed", "is replaced by an older copy", "is overwritten with an older copy"])(
   "when the folder %s, a write of the same value is not confirmed either",
   async (harm) => {
     const folder = await newFolder();
@@ -74,7 +79,7 @@ test.each(["is removed", "is replaced by an older copy", "is overwritten with an
   },
 );
 
-test.each([
+test.skipIf(process.platform === "win32").each([
   ["the folder of chunks is removed", (folder) => remove(folder, "ledger")],
   ["the chunks are removed", (folder) => chunks(folder).map((path) => remove(path))],
   ["a full chunk is removed", (folder) => remove(chunks(folder).find((path) => statSync(path).size > 1e6))],
@@ -107,7 +112,7 @@ test("`open` names a damaged file in the words of a folder", async () => {
   }
 });
 
-test.each([
+test.skipIf(process.platform === "win32").each([
   ["the folder", (folder) => folder],
   ["its open chunk", (folder) => chunks(folder)[0]],
 ])("no confirmed write is lost when an exact copy replaces %s", async (_, pathIn) => {
@@ -129,7 +134,7 @@ test.each([
   }
 });
 
-test("a handle that writes nothing notices an older copy too", async () => {
+test.skipIf(process.platform === "win32")("a handle that writes nothing notices an older copy too", async () => {
   const folder = await newFolder();
   const ledger = await opened(folder);
   copy(folder, `${folder}-older`);
@@ -141,7 +146,7 @@ test("a handle that writes nothing notices an older copy too", async () => {
   await expect.poll(() => codeOf(ledger.put("first", 1))).toMatch(/^no-ledger$/);
 });
 
-test("a handle continues when its folder is back", async () => {
+test.skipIf(process.platform === "win32")("a handle continues when its folder is back", async () => {
   const folder = await newFolder();
   const ledger = await opened(folder);
   await ledger.put("first", 1);
@@ -152,7 +157,7 @@ test("a handle continues when its folder is back", async () => {
   expect([(await ledger.get("first")).value, (await ledger.get("second")).value]).toEqual([1, 3]);
 });
 
-test("an old handle leaves the socket of a new ledger alone", async () => {
+test.skipIf(process.platform === "win32")("an old handle leaves the socket of a new ledger alone", async () => {
   const folder = await newFolder();
   const old = await opened(folder);
   remove(folder);

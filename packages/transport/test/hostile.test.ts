@@ -191,26 +191,30 @@ test("a connection with many key-exchange messages but no proof is closed", asyn
   await until(() => alice.received.length === 116);
 });
 
-test("the frame handler learns the address of a sender who may be anyone", async () => {
-  const alice = await world.node(ALICE);
-  const bob = await world.node(BOB);
-  const before = await world.dial(alice);
-  const elsewhere = await world.dial(alice, "127.0.0.2");
-  const strangerOf = async (raw: RawPeer): Promise<string | undefined> => {
-    const count = alice.received.length;
-    raw.frame(FRAME_CHANNEL, BOB, Uint8Array.of(1));
-    await until(() => alice.received.length > count);
-    return alice.received[count]?.stranger;
-  };
-  expect(await strangerOf(before)).toBe("127.0.0.1");
-  alice.transport.setPeer(BOB, bob.address);
-  await until(() => alice.happened("connected").length === 1);
-  expect(await strangerOf(before)).toBeUndefined(); // where Bob is reached
-  expect(await strangerOf(elsewhere)).toBe("127.0.0.2");
-  alice.verdict = () => "authentic";
-  await strangerOf(elsewhere);
-  expect(await strangerOf(elsewhere)).toBeUndefined();
-});
+// macOS has only 127.0.0.1.
+test.skipIf(process.platform === "darwin")(
+  "the frame handler learns the address of a sender who may be anyone",
+  async () => {
+    const alice = await world.node(ALICE);
+    const bob = await world.node(BOB);
+    const before = await world.dial(alice);
+    const elsewhere = await world.dial(alice, "127.0.0.2");
+    const strangerOf = async (raw: RawPeer): Promise<string | undefined> => {
+      const count = alice.received.length;
+      raw.frame(FRAME_CHANNEL, BOB, Uint8Array.of(1));
+      await until(() => alice.received.length > count);
+      return alice.received[count]?.stranger;
+    };
+    expect(await strangerOf(before)).toBe("127.0.0.1");
+    alice.transport.setPeer(BOB, bob.address);
+    await until(() => alice.happened("connected").length === 1);
+    expect(await strangerOf(before)).toBeUndefined(); // where Bob is reached
+    expect(await strangerOf(elsewhere)).toBe("127.0.0.2");
+    alice.verdict = () => "authentic";
+    await strangerOf(elsewhere);
+    expect(await strangerOf(elsewhere)).toBeUndefined();
+  },
+);
 
 test("ids that were only claimed are forgotten", async () => {
   const alice = await world.node(ALICE);

@@ -26,3 +26,8 @@ export function errorMessage(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   return errorCode(error) === "EDQUOT" ? message.replace(QUOTA_MESSAGE, "EDQUOT: disk quota exceeded") : message;
 }
+
+/** Also a Date of another realm, which `structuredClone` gives a test in Jest. */
+export function isDate(value: unknown): value is Date {
+  return typeof value === "object" && Object.prototype.toString.call(value) === "[object Date]";
+}

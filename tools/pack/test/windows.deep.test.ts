@@ -15,7 +15,6 @@ import {
 } from "../../../packages/embedded/test/processes/holding.js";
 import { userShell } from "../../../packages/wire/src/internal.js";
 import { libraryOf } from "../../release-data/test/support.js";
-import { readManifest } from "../src/layout.js";
 import { ROOT, sh } from "./machine.js";
 import { ANY_PORT } from "./new-user.js";
 import { EXAMPLE, PRINTED } from "./users-tools.js";
@@ -107,12 +106,11 @@ test("`sealane init` leads to a proof on three nodes", async () => {
   const project = join(windows.project, "my-app");
   const readme = await readFile(join(ROOT, "README.md"), "utf8");
   await windows.run("sealane init my-app");
-  const download = "npm install --os=win32 --cpu=x64 --ignore-scripts --omit-lockfile-registry-resolved=false";
-  await sh(`${download} && rm -r node_modules`, { cwd: project });
-  // Wine's cmd cannot run the batch files that npm makes for programs such as `vite`.
-  const { scripts } = readManifest(project);
-  const build = scripts.build.replace(/^vite/, "node node_modules/vite/bin/vite.js");
-  const founded = await windows.run(`npm install\n${build}\n${/^sealane found .*/m.exec(readme)}`, project);
+  // Wine 8 cannot load the native part of Vite, so Linux compiles the application.
+  await sh("npm install --omit-lockfile-registry-resolved=false && npm run build && rm -r node_modules", {
+    cwd: project,
+  });
+  const founded = await windows.run(`npm install\n${/^sealane found .*/m.exec(readme)}`, project);
   const starts = commandsIn(founded, /^sealane start/);
   expect(starts).toHaveLength(3);
   const nodes = await Promise.all(starts.map((line) => windows.start(line, project)));

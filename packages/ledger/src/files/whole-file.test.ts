@@ -42,7 +42,8 @@ test("a write that fails leaves the old file, and no draft", async () => {
   expect(await readdir(dir)).toEqual(["file"]);
 });
 
-test("a secret never goes into a draft that was there before", async () => {
+// Windows has no such rights.
+test.skipIf(process.platform === "win32")("a secret never goes into a draft that was there before", async () => {
   const { dir, path } = await newPath();
   await writeFile(join(dir, "public"), "public");
   await symlink(join(dir, "public"), join(dir, "part-file"));

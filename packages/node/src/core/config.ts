@@ -5,7 +5,10 @@ import type { LogConfig } from "./state/config.js";
 
 export interface CoreConfig extends LogConfig {
   readonly app: App;
-  /** The time of day when the core is made, in ms since 1970. Default: that of the timers. */
+  /**
+   * For a test whose clock may stand still: its time when the core is made, in ms since 1970. The
+   * host then gives each change as `clock`.
+   */
   readonly timeOfDayMs?: number;
   /** Checks the tokens of the application's callers. Without it, every token is refused. */
   readonly tokens?: TokenSignatures;

@@ -11,7 +11,7 @@ import { nodeIdOf } from "../core/state/identity.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
-import { nameInFolder, requireSameApp } from "./directory/growing.js";
+import { nameInFolder, requireMigrations, requireSameApp } from "./directory/growing.js";
 import type { Whereabouts } from "./directory/node-record.js";
 import { type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { unsyncedDisk } from "./directory/unsynced-disk.js";
@@ -106,7 +106,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
       return noPorts({ nodeId: keys.id, node: listens, api, nodeAddress, apiAddress });
     };
     const node = await LocalNode.start(setup, openPorts, async (site) => {
-      if (restoring === undefined) return begin(site, held, app, memberPair);
+      if (restoring === undefined) return begin(site, held, { app, isStandIn: given === "unknown" }, memberPair);
       await dataDir.noteEmbedded(nameInFolder(app));
       return (await import("./start/recover.js")).restore(site, restoring);
     });
@@ -166,7 +166,7 @@ async function heldIn(dataDir: DataDir, isRestore: boolean): Promise<HeldNode | 
 async function begin(
   site: Site,
   held: HeldNode | undefined,
-  app: App,
+  { app, isStandIn }: { readonly app: App; readonly isStandIn: boolean },
   memberPair?: EncryptionPair,
 ): Promise<Beginning> {
   const { dataDir, keys } = site;
@@ -180,6 +180,8 @@ async function begin(
   try {
     const { nodes } = beginning.core.state(nowMs());
     if (nodes.some(({ id, status }) => id !== keys.id && status === "trusted")) throw hasPeers(dataDir);
+    if (!isStandIn && "replay" in beginning.start)
+      requireMigrations(dataDir, beginning.start.replay.state.store.read("latest"), app);
     await dataDir.noteEmbedded(name);
     return beginning;
   } catch (cause) {

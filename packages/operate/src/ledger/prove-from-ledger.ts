@@ -1,4 +1,5 @@
 /** Makes proofs and exports from a ledger, an archive or a backup, when no service is left. */
+
 import { nativeSuite } from "@sealane/crypto/native";
 import { type FromLedger, LedgerSecrets, proveKey, provePeriod } from "@sealane/ledger";
 import {
@@ -11,6 +12,7 @@ import {
 } from "@sealane/ledger/proof";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { formatTxId, parseTxId, utf8, WireError } from "@sealane/wire";
+import { isDate } from "@sealane/wire/internal";
 import { OperateError, requireOptions } from "../errors.js";
 import { openCommitted } from "./committed-ledger.js";
 
@@ -152,6 +154,6 @@ function momentOf(at: Date | string): Moment {
 }
 
 function timeOf(date: Date, option: string): number {
-  if (date instanceof Date && date.getTime() >= 0 && date.getUTCFullYear() <= 9999) return date.getTime();
+  if (isDate(date) && date.getTime() >= 0 && date.getUTCFullYear() <= 9999) return date.getTime();
   throw new OperateError("bad-option", `the option "${option}" must be a Date in the years 1970 to 9999`);
 }

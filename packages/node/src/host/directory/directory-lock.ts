@@ -135,6 +135,8 @@ function listen(path: string, decision: Promise<boolean>): Promise<Server | unde
     server.on("error", () => resolve(undefined)); // Later errors, such as EMFILE, concern one visitor.
     // Without `exclusive`, workers of `node:cluster` would share one socket.
     server.listen({ path, exclusive: true }, () => resolve(server));
+    // The callback needs `process.nextTick`, which the fake timers of Sinon stop.
+    if (server.listening) resolve(server);
   });
 }
 

@@ -1,6 +1,8 @@
-/** Decides whether the folder of an embedded ledger may get ports. */
+/** Decides whether the folder of an embedded ledger may get an application, or ports. */
+import type { Reader } from "@sealane/kv";
 import { safeText } from "@sealane/wire";
 import type { App } from "../../app/app.js";
+import { migrationProgress } from "../../app/migrations.js";
 import { recordsApp } from "../../app/records-app.js";
 import { nameOf } from "../../base/routing.js";
 import { NodeError } from "../shared/errors.js";
@@ -33,6 +35,24 @@ export function requireSameApp({ path }: DataDir, before: string, app: App): voi
   if (before === name || before === recordsApp.name) return;
   const what = `The ledger in ${path} belongs to the application "${safeText(before)}", and not to "${safeText(name)}"`;
   throw new NodeError("other-app", `${what}. Give that one. If you have renamed it, change embedded.json there.`);
+}
+
+/**
+ * A node of a service waits for a primary whose application fits the data. A folder has no other.
+ * @throws NodeError `other-app`.
+ */
+export function requireMigrations({ path }: DataDir, state: Reader, { migrations }: App): void {
+  const { done, current } = migrationProgress(state);
+  const begun = current === undefined ? done : [...done, current.name];
+  const at = begun.findIndex((name, index) => migrations[index]?.name !== name);
+  if (at < 0) return;
+  const what = `The ledger in ${path} has run "${safeText(begun[at] ?? "")}" as migration ${at + 1}`;
+  const other = migrations[at]?.name;
+  const why =
+    other === undefined
+      ? "so a later version of this application has migrated the data. Use that one"
+      : `but this application has "${safeText(other)}" there. Keep the names and their order, and add new ones at the end`;
+  throw new NodeError("other-app", `${what}, ${why}.`);
 }
 
 /** Only the default application has its name, so that no other one passes for it. */

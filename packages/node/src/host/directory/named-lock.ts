@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import type { Stats } from "node:fs";
 import { realpath } from "node:fs/promises";
 import { createServer } from "node:net";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { errorCode } from "@sealane/wire";
 import type { Found } from "./directory-lock.js";
 
@@ -27,9 +28,15 @@ export function lockWithAbstractSocket({ dev, ino }: Pick<Stats, "dev" | "ino">)
 
 function lockWithName(name: string): Promise<Found> {
   const server = createServer((visitor) => visitor.destroy()).unref();
-  const release = () => new Promise<void>((resolve) => server.close(() => resolve()));
+  // The callbacks of a server need `process.nextTick`, which the fake timers of Sinon stop. Its
+  // handle is closed at the end of this turn.
+  const release = (): Promise<void> => {
+    server.close();
+    return nextTurn().then(() => nextTurn());
+  };
   return new Promise((resolve) => {
     server.on("error", (cause) => resolve(errorCode(cause) === "EADDRINUSE" ? "held" : "unsupported"));
     server.listen({ path: name, exclusive: true }, () => resolve({ release }));
+    if (server.listening) resolve({ release });
   });
 }

@@ -42,21 +42,25 @@ test("after a crash on this machine, the next node starts at once", async () => 
   await begin(dir, { watchMs: 2 ** 31 - 1 }); // It would time out if it watched.
 });
 
-test("a live node on another machine keeps the directory and its lock", async () => {
-  const { dir, file } = await directory(ELSEWHERE);
-  // This file refuses connections, like any socket of another machine.
-  const lock = join(dir, `lock.01234567.${"0".repeat(16)}`);
-  await writeFile(lock, "");
-  const beat = setInterval(() => void utimes(file, new Date(), new Date()), 10);
-  const error = await begin(dir, { watchMs: 600_000 }).catch((cause: unknown) => cause);
-  clearInterval(beat);
-  expect(error).toEqual(refused("data-dir-in-use"));
-  expect(String(error)).toContain("machine-b");
-  expect(await readFile(file, "utf8")).toBe(ELSEWHERE);
-  expect(existsSync(lock)).toBe(true);
-  await begin(dir); // Nobody touches the file now.
-  expect(existsSync(lock)).toBe(false);
-});
+// Windows has neither sockets in a directory nor O_NOFOLLOW.
+test.skipIf(process.platform === "win32")(
+  "a live node on another machine keeps the directory and its lock",
+  async () => {
+    const { dir, file } = await directory(ELSEWHERE);
+    // This file refuses connections, like any socket of another machine.
+    const lock = join(dir, `lock.01234567.${"0".repeat(16)}`);
+    await writeFile(lock, "");
+    const beat = setInterval(() => void utimes(file, new Date(), new Date()), 10);
+    const error = await begin(dir, { watchMs: 600_000 }).catch((cause: unknown) => cause);
+    clearInterval(beat);
+    expect(error).toEqual(refused("data-dir-in-use"));
+    expect(String(error)).toContain("machine-b");
+    expect(await readFile(file, "utf8")).toBe(ELSEWHERE);
+    expect(existsSync(lock)).toBe(true);
+    await begin(dir); // Nobody touches the file now.
+    expect(existsSync(lock)).toBe(false);
+  },
+);
 
 test("a node that loses its directory to another machine notices before it writes", async () => {
   const { dir, file } = await directory();
@@ -88,13 +92,16 @@ test("when two machines replace a third one, the first to write its name gives u
   expect(await readFile(file, "utf8")).toBe(ELSEWHERE);
 });
 
-test("a link in place of the file is refused, and its target is neither read nor written", async () => {
-  for (const leadsTo of ["another file", "nothing"]) {
-    const { dir, file } = await directory();
-    const target = join(dir, "target");
-    if (leadsTo === "another file") await writeFile(target, "precious");
-    await symlink(target, file);
-    await expect(begin(dir), leadsTo).rejects.toMatchObject({ code: "ELOOP" });
-    expect(existsSync(target) && (await readFile(target, "utf8"))).toBe(leadsTo === "nothing" ? false : "precious");
-  }
-});
+test.skipIf(process.platform === "win32")(
+  "a link in place of the file is refused, and its target is neither read nor written",
+  async () => {
+    for (const leadsTo of ["another file", "nothing"]) {
+      const { dir, file } = await directory();
+      const target = join(dir, "target");
+      if (leadsTo === "another file") await writeFile(target, "precious");
+      await symlink(target, file);
+      await expect(begin(dir), leadsTo).rejects.toMatchObject({ code: "ELOOP" });
+      expect(existsSync(target) && (await readFile(target, "utf8"))).toBe(leadsTo === "nothing" ? false : "precious");
+    }
+  },
+);

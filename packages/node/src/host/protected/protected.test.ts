@@ -89,7 +89,8 @@ test("a node under SEV-SNP takes no ledger secrets from its caller", () => {
   expect(() => settingsOf({ dataDir: data, service, attestation: { type: "snp" } })).toThrow(/host may know/);
 });
 
-test.each([
+// Attested nodes run only on Linux, and Windows treats links in another way.
+test.skipIf(process.platform === "win32").each([
   ["data/host.js", true],
   ["data/missing.js", true],
   ["data/out.js", true],
@@ -104,14 +105,23 @@ test.each([
   expect(await isHostPath(`${dir}/${path}`, data)).toBe(isHosts);
 });
 
-test("a link is followed in the image, and never in the data directory", async () => {
-  expect(await readBesideHost(join(dir, "beside.js"), data)).toHaveLength("image.js".length);
-  expect(await readBesideHost(join(data, "host.js"), data)).toHaveLength("data/host.js".length);
-  for (const path of ["data/out.js", "through.js", "data/sub"])
-    await expect(readBesideHost(join(dir, path), data)).rejects.toMatchObject({ code: "unreadable" });
-  const web = { host: "", port: 0, origins: [], certificateFile: join(data, "out.js"), keyFile: join(data, "host.js") };
-  await expect(readWebCertificate(web, data)).rejects.toThrow(/symbolic link/);
-});
+test.skipIf(process.platform === "win32")(
+  "a link is followed in the image, and never in the data directory",
+  async () => {
+    expect(await readBesideHost(join(dir, "beside.js"), data)).toHaveLength("image.js".length);
+    expect(await readBesideHost(join(data, "host.js"), data)).toHaveLength("data/host.js".length);
+    for (const path of ["data/out.js", "through.js", "data/sub"])
+      await expect(readBesideHost(join(dir, path), data)).rejects.toMatchObject({ code: "unreadable" });
+    const web = {
+      host: "",
+      port: 0,
+      origins: [],
+      certificateFile: join(data, "out.js"),
+      keyFile: join(data, "host.js"),
+    };
+    await expect(readWebCertificate(web, data)).rejects.toThrow(/symbolic link/);
+  },
+);
 
 test.each([
   "--inspect",

@@ -2,7 +2,6 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { fileURLToPath } from "node:url";
 import { KeySearch } from "./search.js";
 
 const RECORD = new URL("./record.js", import.meta.url);
@@ -15,7 +14,7 @@ export default async function watchOutput(): Promise<(() => void) | undefined> {
   process.env.SEALANE_WATCH = folder;
   process.env.NODE_OPTIONS =
     `${process.env.NODE_OPTIONS ?? ""} --import=${QUICK_RSA.href} --import=${RECORD.href}`.trim();
-  await import(fileURLToPath(RECORD)); // this process prints the output of the tests
+  await import(RECORD.href); // this process prints the output of the tests
   return () => {
     try {
       process.stdout.write(`${searchOutput(folder)}\n`);
@@ -23,7 +22,8 @@ export default async function watchOutput(): Promise<(() => void) | undefined> {
       process.exitCode = 1; // vitest prints an error from here, but does not fail
       throw error;
     } finally {
-      rmSync(folder, { recursive: true, force: true });
+      // Windows keeps a folder in which this process has files open.
+      if (process.platform !== "win32") rmSync(folder, { recursive: true, force: true });
     }
   };
 }
