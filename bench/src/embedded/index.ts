@@ -49,6 +49,9 @@ export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGe
     const commands = await Rounds.run(["sealane", EMPTY], 3 * rounds, async (name) => {
       return (await runNode(name === EMPTY ? ["-e", ""] : [COMMAND, "--version"])).ms;
     });
+    const temporaries = await Rounds.run(["first", "later"], rounds, async (name) => {
+      return (await runNode(["--input-type=module", "-e", temporary(name === "first" ? 1 : 5)])).printed;
+    });
     const measures: Measure[] = [
       ...lone.names.flatMap((contestant) => [
         { what: "a lone write", unit: "µs", contestant, value: lone.spread(contestant) },
@@ -75,6 +78,11 @@ export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGe
         contestant: "sealane",
         result: starts.spread("sealane", ({ printed }) => printed),
       },
+      ...temporaries.names.map((name) => ({
+        what: `ms for ${name === "first" ? "the first" : "a later"} temporary ledger of a process`,
+        contestant: "sealane",
+        result: temporaries.spread(name),
+      })),
       verdict("time of `sealane --version`", EMPTY, commands.ratio("sealane", EMPTY)),
     ];
     return { title: "An embedded ledger", measures, verdicts, remarks: [] };
@@ -85,6 +93,19 @@ function opening(gather: boolean): string {
   return `import { open } from "sealane";
     const ledger = await open(process.argv[1], { as: "ada", gather: ${gather} });
     const [put, close] = [(key, value) => ledger.put(key, value), () => ledger.close()];`;
+}
+
+/** Prints the ms that the last of this many temporary ledgers has taken to open. */
+function temporary(count: number): string {
+  return `import { openTemporary } from "sealane";
+    let ms;
+    for (let left = ${count}; left > 0; left--) {
+      const began = performance.now();
+      const ledger = await openTemporary();
+      ms = performance.now() - began;
+      await ledger.close();
+    }
+    console.log(ms);`;
 }
 
 function perSecond(microseconds: number): number {

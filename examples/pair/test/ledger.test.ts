@@ -13,7 +13,8 @@ const key = suite.aead(keys.ledgerSecret);
 
 function ledgerWith(text: string): Ledger {
   const folder = mkdtempSync(join(tmpdir(), "sealane-pair-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  // Windows keeps a folder with an open file.
+  if (process.platform !== "win32") onTestFinished(() => rmSync(folder, { recursive: true }));
   saveState(folder, { view: 2 }, 0);
   const ledger = new Ledger(folder, key, keys.invitation.serviceCertificate);
   ledger.append(seal(key, { view: 2, seqno: 1 }, { text }));

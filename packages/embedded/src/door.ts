@@ -2,10 +2,10 @@
  * Where the holder of a folder listens for guests. It writes that into the folder, with a secret
  * (docs/spec/node.md §6.2). This is a real `guests/holder.json`:
  *
- *     {"version":2,"secret":"9f2c…","address":"44524a2d40bd3438"}
+ *     {"version":2,"secret":"9f2c…","place":"65024:1310735","address":"44524a2d40bd3438"}
  */
 import { createHash, randomBytes } from "node:crypto";
-import { chmod, mkdir, readdir, readFile, realpath, symlink, unlink, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readdir, readFile, realpath, stat, symlink, unlink, writeFile } from "node:fs/promises";
 import { connect, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, isAbsolute, join } from "node:path";
@@ -26,6 +26,8 @@ export interface Door {
   readonly version: unknown;
   /** Each holder draws a new one. */
   readonly secret: string;
+  /** From `placeOf`. A copy of the folder has the note too, and must not lead to this holder. */
+  readonly place: unknown;
   /** A name in `guests`, or the whole path of a socket or pipe elsewhere. */
   readonly address?: string | undefined;
   /** Why the holder has no address: a code of the system. */
@@ -43,10 +45,10 @@ export function newSecret(): string {
 export async function openDoor(folder: string, secret: string, server: Server): Promise<() => Promise<void>> {
   const guests = join(folder, GUESTS);
   if (!(await makeFolder(guests))) await clear(folder);
-  const place = await listen(guests, server);
-  await writeFile(join(guests, NOTE), JSON.stringify({ version: VERSION, secret, ...place }), { mode: 0o600 });
+  const [place, found] = await Promise.all([placeOf(folder), listen(guests, server)]);
+  await writeFile(join(guests, NOTE), JSON.stringify({ version: VERSION, secret, place, ...found }), { mode: 0o600 });
   // A guest of 0.4.0 then hears that the holder has another release.
-  if (place.address && !isAbsolute(place.address)) await symlink(place.address, join(guests, OLD_SOCKET)).catch(ignore);
+  if (found.address && !isAbsolute(found.address)) await symlink(found.address, join(guests, OLD_SOCKET)).catch(ignore);
   // Tools that copy a folder stumble over a socket. But somebody may have put another folder here.
   return async () => {
     if ((await readDoor(folder).catch(ignore))?.secret === secret) await clear(folder).catch(ignore);
@@ -59,16 +61,23 @@ export async function openDoor(folder: string, secret: string, server: Server): 
  */
 export async function readDoor(folder: string): Promise<Door | undefined> {
   try {
-    const { version, secret, address, problem } = fieldsOf(
+    const { version, secret, place, address, problem } = fieldsOf(
       JSON.parse(await readFile(join(folder, GUESTS, NOTE), "utf8")),
     );
     const textOf = (value: unknown) => (typeof value === "string" ? value : undefined);
-    return { version, secret: String(secret), address: textOf(address), problem: textOf(problem) };
+    return { version, secret: String(secret), place, address: textOf(address), problem: textOf(problem) };
   } catch (error) {
     // Windows says EPERM or EBUSY about a file that is being removed or scanned.
     if (error instanceof SyntaxError || /^(ENOENT|ENOTDIR|EPERM|EBUSY)$/.test(errorCode(error) ?? "")) return undefined;
     throw error;
   }
+}
+
+/** Tells a folder from its copies, by whichever path a process reaches it. */
+export async function placeOf(folder: string): Promise<string> {
+  const { dev, ino } = await stat(folder, { bigint: true });
+  // Some file systems number no files.
+  return ino === 0n ? realpath(folder) : `${dev}:${ino}`;
 }
 
 /** Gives `use` the path for the address of a note. */

@@ -1,9 +1,10 @@
 /** Opens a session with the holder of a folder. */
 import { connect, type Socket } from "node:net";
+import { isAbsolute } from "node:path";
 import { clearTimeout, setTimeout } from "node:timers";
 import type { Socket as Link, SocketHandlers } from "@sealane/client/platform";
 import { errorCode, errorMessage, fieldsOf, fromUtf8, safeText, utf8 } from "@sealane/wire";
-import { oldAddress, readDoor, withPath } from "./door.js";
+import { oldAddress, placeOf, readDoor, withPath } from "./door.js";
 import { FolderError } from "./errors.js";
 import { type Admitted, neighbours } from "./neighbours.js";
 import { askVersion, Pipe, VERSION } from "./pipe.js";
@@ -35,9 +36,13 @@ export async function visit(request: Visit, handlers: SocketHandlers): Promise<L
   const { folder, versions } = request;
   const door = await readDoor(folder);
   if (door === undefined) return {};
-  const own = neighbours().holders.get(door.secret);
+  const isOriginal = door.place === (await placeOf(folder).catch(() => undefined));
+  const own = isOriginal ? neighbours().holders.get(door.secret) : undefined;
   if (own !== undefined) return enter(own.admit(versions[0], handlers), versions, handlers);
   if (door.version !== VERSION) return { problem: new FolderError("other-app", OTHER_RELEASE) };
+  // Another container may see other numbers. But a socket in the folder shows by itself whose it
+  // is.
+  if (!isOriginal && (door.address === undefined || isAbsolute(door.address))) return {};
   if (door.address === undefined)
     return { problem: alone(folder, `it can make no socket (${safeText(`${door.problem}`)})`) };
   let socket: Socket;

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { need } from "@sealane/tidy/programs";
 import { expect, test } from "vitest";
-import { expectNobodyTakesOver, expectTakeOverBesideBusyGuest } from "./processes/holding.js";
+import { expectCopyIsApart, expectNobodyTakesOver, expectTakeOverBesideBusyGuest } from "./processes/holding.js";
 import { actorOn, LINUX, limited, openedOn } from "./processes/system.js";
 import { newFolder } from "./support.js";
 
@@ -34,6 +34,8 @@ test("nobody takes a folder from a suspended holder, whatever each of the two ca
 test.each(["wsl", "macos"])("with the limits of %s, a guest is served, and a newcomer takes over at once", (limits) =>
   expectTakeOverBesideBusyGuest(limited(limits)),
 );
+
+test("a copy of an open folder does not lead to the holder of the original", () => expectCopyIsApart(limited("wsl")));
 
 test("where no socket can be made, a lone program works, and a second one learns why it cannot", async () => {
   const folder = await newFolder();

@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { expectCrowdLosesNothing } from "../../../packages/embedded/test/processes/crowd.js";
 import {
+  expectCopyIsApart,
   expectNobodyTakesOver,
   expectReleasesApart,
   expectTakeOverBesideBusyGuest,
@@ -50,6 +51,8 @@ test("eight processes lose and double no write, while the holder is killed and s
 test("nobody takes a folder from a suspended holder", () => expectNobodyTakesOver(windows, windows));
 
 test("a busy guest keeps nobody from taking over", () => expectTakeOverBesideBusyGuest(windows));
+
+test("a copy of an open folder does not lead to the holder of the original", () => expectCopyIsApart(windows));
 
 testStrangers(() => windows);
 

@@ -130,7 +130,7 @@ test("the proxy closes a connection when the node behind it is down", async () =
   const socket = await dial(proxy);
   socket.write(frame(ALICE, "x"));
   await closed(socket);
-  expect(proxy.connections).toBe(0);
+  await expect.poll(() => proxy.connections).toBe(0);
 });
 
 test("a port in use is an error with one sentence", async () => {

@@ -1,5 +1,5 @@
 /** What must hold on each system about the holder of a folder. */
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { newFolder } from "../support.js";
@@ -81,6 +81,22 @@ export async function expectNobodyTakesOver(holding: System, coming: System, bet
   await holder.kill();
   await newcomer("open", folder, {});
   expect(await newcomer("get", KEY)).toBe(VALUE);
+}
+
+/** The copy has the address and the secret of the holder. */
+export async function expectCopyIsApart(system: System): Promise<void> {
+  const folder = await newFolder();
+  const holder = await openedOn(system, folder);
+  await holder("put", KEY, "original");
+  const copies = ["near", "far"].map((name) => `${folder}-${name}`);
+  const filter = (path) => !/lock|occupant|guests.([0-9a-f]{16}|socket)$/.test(path.slice(folder.length));
+  for (const copy of copies) await cp(folder, copy, { recursive: true, filter });
+  const other = await openedOn(system, copies[1]);
+  await other("put", KEY, "far");
+  await holder("open", copies[0], {});
+  await holder("put", KEY, "near");
+  await other("open", folder, {});
+  expect(await other("get", KEY)).toBe("original");
 }
 
 export async function expectTakeOverBesideBusyGuest(system: System): Promise<void> {

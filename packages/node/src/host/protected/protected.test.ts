@@ -33,8 +33,12 @@ function thrownIn(run: () => unknown): unknown {
   }
 }
 
+/** On Windows an outline leaves out the places that Vitest gives for a test. */
+const FIRST_PLACE =
+  process.platform === "win32" ? /^SyntaxError\n/ : /^SyntaxError\n {4}at \S+protected.test.ts:\d+:\d+/;
+
 test.each<[string, unknown, RegExp]>([
-  ["a message", thrownIn(() => BigInt(SECRET)), /^SyntaxError\n {4}at \S+protected.test.ts:\d+:\d+/],
+  ["a message", thrownIn(() => BigInt(SECRET)), FIRST_PLACE],
   ["a cause", new Error("a", { cause: new RangeError(SECRET) }), /^Error, because of RangeError\n/],
   ["a text", SECRET, /^a value of the type string$/],
   ["a name and a code", Object.assign(new Error("a"), { name: SECRET, code: SECRET }), /^Error\n/],
