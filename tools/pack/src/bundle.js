@@ -41,8 +41,8 @@ const modules = await bundleOf(entries, "module");
 const users = await usersOfModules();
 const groups = [{ debugName: "quick", name: (/** @type {string} */ id) => users.get(id)?.join("+") ?? null }];
 const codeSplitting = { groups, includeDependenciesRecursively: false };
-// Only local names get shorter, so stack traces stay readable. So do lines, which Node.js prints
-// with an error. One character outside ASCII would make V8 read a whole file more slowly.
+// Only local and private names get shorter, so stack traces stay readable. Lines stay short, because
+// Node.js prints one with an error. One character outside ASCII would make V8 read a whole file more slowly.
 const minify = {
   compress: { keepNames: { function: true, class: true } },
   mangle: { toplevel: false, keepNames: true },
