@@ -80,7 +80,7 @@ export class FolderClient extends ServiceClient {
   // This client also has a folder to give up, which takes time.
   // oxlint-disable-next-line typescript/no-misused-promises
   override close(): Promise<void> {
-    this.#closing ??= this.#close().finally(() => this.#isTemporary && removeTemporary(this.#path));
+    this.#closing ??= this.#isTemporary ? this.#closeAndRemove() : this.#close();
     return this.#closing;
   }
 
@@ -122,6 +122,14 @@ export class FolderClient extends ServiceClient {
   #renewCertificate(timeoutMs = this.#timeoutMs): Promise<void> {
     const renewed = this.#readCertificate().catch((cause: unknown) => Promise.reject(unusable(this.#path, cause)));
     return inTime(renewed, timeoutMs, () => this.#silentDisk(timeoutMs));
+  }
+
+  async #closeAndRemove(): Promise<void> {
+    try {
+      await this.#close();
+    } finally {
+      await removeTemporary(this.#path);
+    }
   }
 
   async #close(): Promise<void> {

@@ -1,7 +1,7 @@
 /** Real processes. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { readdir } from "node:fs/promises";
+import { mkdir, readdir } from "node:fs/promises";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { open } from "../src/index.js";
@@ -54,3 +54,15 @@ test("eight processes lose and double no write, while the holder is killed and s
 );
 
 testStrangers(() => LINUX);
+
+test("a temporary ledger continues after an idle end, and goes with its process", async () => {
+  const place = await newFolder();
+  await mkdir(place);
+  const program = `${IMPORT.replace("open", "openTemporary")} Object.assign(process.env, { TMPDIR: process.argv[1] });
+    const ledger = await openTemporary();
+    await ledger.put("a", 1);
+    // The first such event stops its node, and the second one comes after that.
+    process.once("beforeExit", () => process.once("beforeExit", async () => console.log((await ledger.get("a")).value)));`;
+  expect(await run("--input-type=module", "-e", program, place)).toEqual({ stdout: "1\n", stderr: "" });
+  expect(await readdir(place)).toEqual([]);
+});

@@ -33,6 +33,8 @@ const NODE = { host: "127.0.0.1", port: 7001 };
 const API = { host: "127.0.0.1", port: 8001 };
 /** No other node waits for a heartbeat, and no other release has to be waited for. */
 const ALONE = { heartbeatMs: 1_000, upgradeAfterMs: 0 };
+/** Nobody ever wraps a secret for a temporary ledger, because it has no member who could ask. */
+const NO_PAIR: EncryptionPair = { publicKey: "", privateKey: new Uint8Array() };
 /** With one of these, `survey` says what the folder is. */
 const OF_A_NODE = /^(embedded\.json|node\.(private\.)?json|ledger$)/;
 /** A process has left these, or is founding a ledger right now. */
@@ -190,9 +192,9 @@ async function begin(
   }
 }
 
-function keysWith(curve: Curve, pair: EncryptionPair | undefined): NodeKeys {
+function keysWith(curve: Curve, pair: EncryptionPair = NO_PAIR): NodeKeys {
   const keyPair = suite.generateKeyPair(curve);
-  return { id: nodeIdOf(suite, keyPair.publicKey), keyPair, ...(pair && { encryption: { wrapping, ...pair } }) };
+  return { id: nodeIdOf(suite, keyPair.publicKey), keyPair, encryption: { wrapping, ...pair } };
 }
 
 function standIn(name = recordsApp.name): App {

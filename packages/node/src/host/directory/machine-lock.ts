@@ -56,7 +56,7 @@ async function lockOnLinux(directory: string, boot: string): Promise<MachineLock
     ...lock,
     mark: mark.text,
     isAlive: (_, other) => mark.isOtherAlive(other),
-    release: () => release().finally(() => mark.close()),
+    release: () => inTurn(release, () => mark.close()),
   };
 }
 
@@ -78,8 +78,17 @@ async function lockElsewhere(directory: string, boot: string): Promise<MachineLo
     mark: "",
     // Any account can take the name of a pipe. So that counts only if the directory names its user.
     isAlive: (scope) => older === "held" && scope === boot,
-    release: () => Promise.resolve(lock?.release()).finally(file.release),
+    release: () => inTurn(async () => lock?.release(), file.release),
   };
+}
+
+/** Runs the second also if the first fails. */
+async function inTurn(first: () => Promise<void>, second: () => Promise<void>): Promise<void> {
+  try {
+    await first();
+  } finally {
+    await second();
+  }
 }
 
 function withScope(scope: string, found: Found): MachineLock | "held" {

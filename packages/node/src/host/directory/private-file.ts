@@ -6,15 +6,12 @@ import type { KeptSecret } from "../../core/state/known-secrets.js";
 import { decodeSecret, type Keyring, type NodeKeys, privatePem } from "../shared/keyring.js";
 import type { NodeFile, PrivateFile } from "./node-files.js";
 
-/** Stands for both halves of the encryption key that a temporary ledger lacks. */
-const NONE = "none";
-
 export function privateFile(suite: CryptoSuite, node: NodeKeys, keyring?: Keyring): PrivateFile {
   return {
     version: 1,
     nodeKey: privatePem(suite, node.keyPair),
-    encryptionKey: node.encryption ? pemEncode("PRIVATE KEY", node.encryption.privateKey) : NONE,
-    encryptionPublicKey: node.encryption?.publicKey ?? NONE,
+    encryptionKey: pemEncode("PRIVATE KEY", node.encryption.privateKey),
+    encryptionPublicKey: node.encryption.publicKey,
     ...(keyring && {
       serviceKey: privatePem(suite, keyring.service.keyPair),
       ledgerSecrets: encodeSecrets(keyring.ledgerSecrets),
@@ -34,13 +31,12 @@ export function readKeys(
   known: Pick<NodeFile, "serviceCertificate" | "certificate" | "introduction" | "formerServices" | "nodes">,
 ): { readonly node: NodeKeys; readonly keyring: Keyring | undefined } {
   const keyPair = suite.importPrivateKey(pemDecode("PRIVATE KEY", file.nodeKey));
-  const hasKey = file.encryptionKey !== NONE || file.encryptionPublicKey !== NONE;
-  const encryption = hasKey && {
+  const encryption = {
     wrapping,
     publicKey: file.encryptionPublicKey,
     privateKey: pemDecode("PRIVATE KEY", file.encryptionKey),
   };
-  const node = { id: nodeIdOf(suite, keyPair.publicKey), keyPair, ...(encryption && { encryption }) };
+  const node = { id: nodeIdOf(suite, keyPair.publicKey), keyPair, encryption };
   const { serviceKey, ledgerSecrets } = file;
   if (serviceKey === undefined || ledgerSecrets === undefined || known.certificate === undefined) {
     return { node, keyring: undefined };

@@ -117,7 +117,7 @@ export async function checkStartsFrom(
 }
 
 function replayKeysOf({ suite, app, keys: { id, encryption }, keyring }: Owner): ReplayKeys {
-  return { suite, app, release: RELEASE, id, ...(encryption && { encryption }), ledgerSecrets: keyring.ledgerSecrets };
+  return { suite, app, release: RELEASE, id, encryption, ledgerSecrets: keyring.ledgerSecrets };
 }
 
 /**

@@ -34,8 +34,7 @@ import { NodeError } from "./errors.js";
 export interface NodeKeys {
   readonly id: NodeId;
   readonly keyPair: KeyPair;
-  /** A temporary ledger has none, because no other node will ever send it a secret. */
-  readonly encryption?: EncryptionKey;
+  readonly encryption: EncryptionKey;
   /** Given if the node is attested. Its keys never reach a file then. */
   readonly attested?: Attested;
 }

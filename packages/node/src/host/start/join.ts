@@ -203,8 +203,7 @@ function requestOf({ keys, record }: Joiner) {
   const { nodeAddress, apiAddress } = record.whereabouts;
   const publicKey = base64(keys.keyPair.publicKey.spki);
   const quote = keys.attested && { quoteInfo: keys.attested.quote };
-  const encryptionKey = keys.encryption?.publicKey;
-  return { publicKey, ...(encryptionKey && { encryptionKey }), nodeAddress, apiAddress, ...quote };
+  return { publicKey, encryptionKey: keys.encryption.publicKey, nodeAddress, apiAddress, ...quote };
 }
 
 function doesNotOpen({ name }: SnapshotName): NodeError {
