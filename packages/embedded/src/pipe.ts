@@ -65,7 +65,7 @@ export class Pipe {
   }
 }
 
-/** Asks whoever listens which version it speaks. It gets no more than that question. */
+/** Asks the listening process for its version. That process gets only this question. */
 export function askVersion(socket: Socket, onAnswer: (version: unknown) => void): void {
   receive(
     socket,
