@@ -28,6 +28,22 @@ it("only the operator hears why a migration failed, because the reason may quote
   expect(text).not.toContain("zora");
 });
 
+it("a migration counts as done only when it is committed, because a stop would undo it before", () => {
+  const migrations = ["first", "second"].map((name) => migration(name, () => {}));
+  const lone = new LoneCore({}, undefined, undefined, { app: defineApp({ name: "two", endpoints: {}, migrations }) });
+  const ask = () => {
+    const path = "/node/upgrade?consistency=serializable";
+    const request = { id: 0, method: "GET", path, body: new Uint8Array(0) };
+    lone.core.handle({ type: "request", request }, lone.nowMs);
+    const answer = lone.turn().find((output) => output.type === "respond");
+    return JSON.parse(fromUtf8(answer.body)).application;
+  };
+  for (let turns = 0; turns < 5; turns++) lone.turn();
+  expect(ask()).toEqual({ migrations: 0, current: "first", failure: null });
+  lone.settle();
+  expect(ask()).toEqual({ migrations: 2, current: null, failure: null });
+});
+
 const seats = map("seats", { key: integer, value: integer });
 
 /** Runs a migration over the keys from 0 on. @returns the entries afterwards. */

@@ -42,7 +42,7 @@ const UpgradeState = openObject({
     }),
   ),
   application: openObject({
-    /** How many migrations the data has been through. */
+    /** How many migrations are complete and committed. */
     migrations: integer(),
     /** The migration that runs now, or that has failed. */
     current: nullable(text(NAME_CHARS_MAX)),

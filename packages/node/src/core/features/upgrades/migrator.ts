@@ -6,6 +6,7 @@
 import type { Reader, Store } from "@sealane/kv";
 import { lastTime } from "@sealane/ledger/append";
 import type { WriteSet } from "@sealane/wire";
+import type { UpgradeState } from "@sealane/wire/api";
 import { beginWithEnds } from "../../../app/expiry.js";
 import { recordRun } from "../../../app/migration-runs.js";
 import { ApplicationFit, migrateOn, migrationProgress } from "../../../app/migrations.js";
@@ -19,9 +20,13 @@ import { FORMATS_WITH_MIGRATIONS } from "../../state/formats.js";
 
 export type Migrator = ReturnType<typeof migratorOf>;
 
-export function migratorOf({ config: { app, suite }, outputs }: NodeParts) {
+export function migratorOf({ config: { app, suite, development }, outputs }: NodeParts) {
   const fitness = new ApplicationFit(app);
   const random = new Random(suite);
+  /**
+   * Why the next migration failed on this primary. It would fail again, so the node tries it only
+   * when it becomes primary again.
+   */
   let failure: string | undefined;
   /** Whether the next turn may have more to do. */
   let isBusy = false;
@@ -60,20 +65,26 @@ export function migratorOf({ config: { app, suite }, outputs }: NodeParts) {
     }
   }
 
+  /**
+   * A migration is done only when it is committed. Before that, a stop or an election undoes it.
+   */
+  function state(store: Store): UpgradeState["application"] {
+    const migrations = migrationProgress(store.read("committed")).done.length;
+    const { done, current } = migrationProgress(store.read("latest"));
+    if (failure === undefined) return { migrations, current: done[migrations] ?? current?.name ?? null, failure: null };
+    // The failure may quote data, and strangers can read this answer.
+    const why = development ? failure : "see the log of the primary";
+    return { migrations, current: app.migrations[done.length]?.name ?? null, failure: why };
+  }
+
   return {
     take,
+    state,
     canRun,
     handleNoPrimary,
     fitness,
     get dueAt(): number {
       return isBusy ? 0 : Number.POSITIVE_INFINITY;
-    },
-    /**
-     * Why the next migration failed on this primary. It would fail again, so the node tries it only
-     * when it becomes primary again.
-     */
-    get failure(): string | undefined {
-      return failure;
     },
   };
 }

@@ -163,8 +163,6 @@ export class Releases implements Duty {
     const awaited = this.#awaited(nowMs);
     const newest = Math.max(...nodes.map(({ release }) => release?.formats ?? 1));
     const sinceMs = this.#next?.sinceMs ?? nowMs;
-    const { done, current } = migrationProgress(latest);
-    const { failure } = this.#migrator;
     return {
       formats,
       nodes,
@@ -176,13 +174,7 @@ export class Releases implements Duty {
               waitsFor: awaited.filter((id) => (this.#releaseOf(id, nowMs)?.formats ?? 1) < newest),
               inMs: Math.max(0, Math.ceil(sinceMs + this.#upgradeAfterMs - nowMs)),
             },
-      application: {
-        migrations: done.length,
-        current:
-          current?.name ?? (failure === undefined ? null : (this.#config.app.migrations[done.length]?.name ?? null)),
-        // The failure may quote data, and strangers can read this answer.
-        failure: failure === undefined || this.#config.development ? (failure ?? null) : "see the log of the primary",
-      },
+      application: this.#migrator.state(this.#log.store),
     };
   }
 
