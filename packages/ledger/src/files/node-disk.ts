@@ -1,5 +1,5 @@
 /** The local disk, through `node:fs`. */
-import type { Stats } from "node:fs";
+import { fstatSync, type Stats } from "node:fs";
 import { constants, type FileHandle, mkdir, open, readdir, realpath, rename, stat, unlink } from "node:fs/promises";
 import { basename, dirname, normalize } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -70,7 +70,23 @@ export const nodeDisk: LocalDisk = {
 export function openWith(openHandle: LocalDisk["openHandle"]): Disk["open"] {
   return async (path, mode, syncsWrites = false, permissions = 0o666) => {
     const flag = syncsWrites ? SYNCS_WRITES : 0;
-    return diskFile(await openHandle(path, FLAGS[mode] | flag, permissions), flag !== 0);
+    const handle = await openHandle(path, FLAGS[mode] | flag, permissions);
+    const file = diskFile(handle, flag !== 0);
+    return syncsWrites && process.platform === "win32" ? { ...file, sync: syncUnlessRemoved(handle, path) } : file;
+  };
+}
+
+/**
+ * Windows may list a removed file until its last handle is closed, and `stat` then finds it too.
+ * But its handle counts no link any more ([MS-FSA], FileStandardInformation).
+ */
+function syncUnlessRemoved(handle: FileHandle, path: string): DiskFile["sync"] {
+  const hasLinks = (): boolean => fstatSync(handle.fd).nlink > 0;
+  const areLinksCounted = hasLinks(); // Not by every network drive.
+  return async () => {
+    await handle.datasync();
+    if (!areLinksCounted || hasLinks()) return;
+    throw Object.assign(new Error(`${path} was removed while it was open`), { code: "ENOENT" });
   };
 }
 
