@@ -1,6 +1,5 @@
 /** Opens a folder, and returns the client for it. */
 
-import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ApplicationClient, ConnectOptions, NamedCaller, ProvingClient } from "@sealane/client";
 import type { App, NodeEvent } from "@sealane/node";
@@ -10,7 +9,7 @@ import { checkedClock } from "./clocks.js";
 import { FolderClient } from "./folder-client.js";
 import { listener } from "./listener.js";
 import { headersFor } from "./naming.js";
-import { warnInNext } from "./next-js.js";
+import { folderFor } from "./next-js.js";
 import { makeTemporary, removeTemporary } from "./temporary.js";
 
 export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers" | "gather"> {
@@ -77,8 +76,7 @@ export async function open(folder: string | URL, options: OpenOptions = {}): Pro
   const given = typeof fieldsOf(folder).href === "string" ? fileURLToPath(folder) : folder;
   if (typeof given !== "string" || given === "") throw new TypeError("open needs the path of a folder");
   if (/^~([/\\]|$)/.test(given)) throw new TypeError("only a shell knows what ~ means. Use `homedir` of node:os");
-  warnInNext(given);
-  return start(resolve(given), false);
+  return start(folderFor(given), false);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** The folder lies among the files of a project, where git, editors and the system work too. */
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { open } from "../src/index.js";
@@ -41,25 +41,42 @@ test.each(["~", "~/ledger", "~\\ledger"])("%s is refused, because it is not the 
   await expect(open(path)).rejects.toThrow(/only a shell/);
 });
 
-test("in Next.js, a path that a build would copy or delete causes a warning", async () => {
-  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+/** @returns the warnings so far. */
+function inNext(cwd = process.cwd()) {
+  const spies = [vi.spyOn(process, "emitWarning").mockImplementation(() => {}), vi.spyOn(process, "cwd")];
+  spies[1].mockReturnValue(cwd);
+  vi.stubEnv("NEXT_RUNTIME", "nodejs");
   onTestFinished(() => {
-    warn.mockRestore();
+    for (const spy of spies) spy.mockRestore();
     vi.unstubAllEnvs();
   });
-  const paths = [
-    join(process.cwd(), "data", "none"),
-    join(await newFolder(), ".next/standalone/none"),
-    "./none",
-    await newFolder(),
-  ];
-  const tryAll = () => Promise.allSettled(paths.map((path) => open(path, { create: false })));
-  await tryAll();
-  expect(warn).not.toHaveBeenCalled();
-  vi.stubEnv("NEXT_RUNTIME", "nodejs");
-  await tryAll().then(tryAll);
-  expect(warn.mock.calls.map(([text]) => text)).toEqual([
-    expect.stringMatching(/private keys.* Write "\.\/data\/none"/),
-    expect.stringContaining("will delete the ledger"),
-  ]);
+  return () => spies[0].mock.calls.map(([text]) => text);
+}
+
+test("in Next.js, a path that a build may copy causes one warning", async () => {
+  const paths = [join(process.cwd(), "data", "none"), "./none", await newFolder()];
+  const warnings = inNext();
+  for (const path of [...paths, ...paths]) await open(path, { create: false }).catch(() => {});
+  expect(warnings()).toEqual([expect.stringMatching(/private keys.* Write "\.\/data\/none"/)]);
+});
+
+test.each([".next", "other-dist"])("a server in %s keeps no ledger where a build deletes it", async (name) => {
+  const project = await newFolder();
+  const server = join(project, name, "standalone");
+  await mkdir(join(server, "copied"), { recursive: true });
+  for (const file of ["package.json", `${name}/BUILD_ID`, `${name}/standalone/package.json`])
+    await writeFile(join(project, file), "{}");
+  const warnings = inNext(server);
+
+  await (await open("./ledger")).close();
+  expect(await readdir(project)).toContain("ledger");
+  expect(warnings()).toEqual([expect.stringContaining(`so the ledger is in ${join(project, "ledger")}.`)]);
+  await expect(open(join(server, "ledger"))).rejects.toThrow(/next build of Next.js deletes.* a path outside/);
+  await expect(open("./copied")).rejects.toThrow(/move it out/);
+  expect((await readdir(server)).sort()).toEqual(["copied", "package.json"]);
+
+  // An image has the build without its project.
+  await rm(join(project, "package.json"));
+  await (await open("./ledger")).close();
+  expect(await readdir(server)).toContain("ledger");
 });

@@ -56,7 +56,7 @@ test.each(["--turbopack", "--webpack"])("a standalone server of %s runs far from
   const cwd = join(dir, `server${bundler}`);
   await cp(join(project.cwd, ".next/standalone"), cwd, { recursive: true, verbatimSymlinks: true });
   // The build has opened the ledger. Its keys must not get into an image.
-  expect(await sh("find . -name '*.private.*' -o -name '@aws-sdk'", { cwd })).toBe("");
+  expect(await sh("find . -name '*.private.*' -o -name '@aws-sdk' -o -name service.pem", { cwd })).toBe("");
   const [port] = await freePorts(1);
   const get = await serving("node server.js", { cwd, env: { PORT: `${port}` } });
   expect(await get("example")).toBe(PRINTED);
@@ -64,6 +64,21 @@ test.each(["--turbopack", "--webpack"])("a standalone server of %s runs far from
   expect(await get("fee")).toBe("fee 1, number 1");
   expect(await get("shown")).toContain("fee 1, number 2");
   expect(await get("fee")).toBe("fee 1, number 3");
+});
+
+test("a standalone server that runs in its project keeps its ledger through the next build", async () => {
+  const numbers = [];
+  await sh("rm -rf .next fees", project);
+  for (let builds = 0; builds < 2; builds++) {
+    await sh("npx next build", project);
+    const [port] = await freePorts(1);
+    const get = await serving("node .next/standalone/server.js", {
+      ...project,
+      env: { ...project.env, PORT: `${port}` },
+    });
+    numbers.push(await get("fee"));
+  }
+  expect(numbers).toEqual(["fee 1, number 1", "fee 1, number 2"]);
 });
 
 test("after a hot reload the new handlers run, and git sees no key", async () => {
