@@ -5,6 +5,7 @@
 import { readFileSync } from "node:fs";
 import process from "node:process";
 import { safeLines } from "@sealane/wire";
+import { userShell } from "@sealane/wire/internal";
 import { test } from "vitest";
 import { saveFailure } from "./files.js";
 import { type FailureSearch, findFailure } from "./simulation/find-failure.js";
@@ -14,8 +15,6 @@ export type {
   /** @deprecated Use `FailureSearch`. */
   FailureSearch as KitOptions,
 } from "./simulation/find-failure.js";
-
-import { userShell } from "@sealane/wire/internal";
 
 export interface SimulationTestOptions<Input, Output, State = unknown> extends FailureSearch<Input, Output, State> {
   /** The real time that the whole test may take. Default 600,000. */
@@ -48,7 +47,8 @@ export function simulationTest<Input, Output, State>(
     const saved = saveFailure(chosen, failure);
     // Vitest takes a regular expression.
     const pattern = name.replace(/[$()*+.?[\\\]^{|}]/g, "\\$&");
-    const again = `SEALANE_SIM_RUN=${userShell(process).word(saved.run)} npx vitest run -t ${userShell(process).word(pattern)}`;
+    const shell = userShell(process);
+    const again = shell.withVariable("SEALANE_SIM_RUN", saved.run, `npx vitest run -t ${shell.word(pattern)}`);
     throw new Error(
       [
         safeLines(failure.message),

@@ -7,6 +7,8 @@ export interface UserShell {
   word(text: string): string;
   /** The lines that set these variables for the next commands. */
   setVariables(variables: Readonly<Record<string, string>>): string[];
+  /** One line that runs the command with this variable, and does not leave it set. */
+  withVariable(name: string, value: string, command: string): string;
 }
 
 const PLAIN_ON_WINDOWS = /^[\w./:\\+][\w./:\\+-]*$/;
@@ -15,6 +17,7 @@ const SH: UserShell = {
   name: "sh",
   word: shellWord,
   setVariables: (variables) => [`export ${lines(variables, (name, value) => `${name}=${shellWord(value)}`).join(" ")}`],
+  withVariable: (name, value, command) => `${name}=${shellWord(value)} ${command}`,
 };
 
 const CMD: UserShell = {
@@ -22,15 +25,16 @@ const CMD: UserShell = {
   // A program takes a backslash before a quote as an escape, and two quotes as one.
   word: (text) =>
     PLAIN_ON_WINDOWS.test(text) ? text : `"${withoutVariables(safeText(text).replace(/(\\*)("|$)/g, "$1$1$2$2"))}"`,
-  // Quotes would become a part of the value.
-  setVariables: (variables) =>
-    lines(variables, (name, value) => `set ${name}=${safeText(value).replace(/[\^&|<>()"%]/g, "^$&")}`),
+  setVariables: (variables) => lines(variables, setInCmd),
+  // A space before `&` would become a part of the value.
+  withVariable: (name, value, command) => `${setInCmd(name, value)}& ${command} & set ${name}=`,
 };
 
 const POWERSHELL: UserShell = {
   name: "PowerShell",
   word: (text) => (PLAIN_ON_WINDOWS.test(text) ? text : verbatim(text)),
   setVariables: (variables) => lines(variables, (name, value) => `$env:${name} = ${verbatim(value)}`),
+  withVariable: (name, value, command) => `$env:${name} = ${verbatim(value)}; ${command}; $env:${name} = $null`,
 };
 
 /**
@@ -49,6 +53,11 @@ export function userShell({
   if (platform !== "win32" || MSYSTEM) return SH;
   const isBelowPowerShell = manager !== undefined && /\\Users\\[^;]*PowerShell\\Modules/i.test(PSModulePath);
   return PROMPT === undefined || isBelowPowerShell ? POWERSHELL : CMD;
+}
+
+/** Quotes would become a part of the value. */
+function setInCmd(name: string, value: string): string {
+  return `set ${name}=${safeText(value).replace(/[\^&|<>()"%]/g, "^$&")}`;
 }
 
 /** cmd expands `%NAME%` also within quotes. With a caret in it, the name is that of no variable. */

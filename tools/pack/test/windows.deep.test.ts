@@ -73,6 +73,12 @@ test("cmd gives a program each quoted word and each variable as it was", async (
   );
   const printed = await windows.run(`${line}\nnode words.mjs ${words.map(cmd.word).join(" ")}`);
   expect(JSON.parse(printed)).toEqual(["C:\\R&D (old)\\a b", ...words]);
+  const once = cmd.withVariable("PLACE", "C:\\R&D\\a b", "node words.mjs x");
+  const both = await windows.run(`${once}& node words.mjs y`);
+  expect(both.trim().split("\n").map(JSON.parse)).toEqual([
+    ["C:\\R&D\\a b", "x"],
+    [null, "y"],
+  ]);
 });
 
 test("a node beside a virus scanner is killed, continues and is restored", async () => {

@@ -26,6 +26,8 @@ export interface SimulationHost extends CommandHost {
   shrink(settings: RunSettings): Promise<Summary | undefined>;
   /** The address of the simulator's page; undefined before it is built. */
   readonly page?: string | undefined;
+  /** Quotes a word for the user's shell. Default: for a POSIX shell. */
+  readonly word?: ((text: string) => string) | undefined;
   /** Milliseconds of a clock that never goes back. */
   nowMs(): number;
 }
@@ -177,7 +179,7 @@ async function shrinkAndSave(failed: Summary, file: string, host: SimulationHost
   host.printError(text);
   attempt(`Cannot write ${file}`, () => host.writeText(file, `${text}\n`));
   host.printError(`${smaller.violation?.code}: ${smaller.violation?.message}`);
-  host.printError(`Repeat it with: npx -y pnpm@12 sim --plan ${shellWord(file)}`);
+  host.printError(`Repeat it with: npx -y pnpm@12 sim --plan ${(host.word ?? shellWord)(file)}`);
   const { suite = "simulated", thinkMs, ...run } = smaller.settings;
   // The page has only the fast suite, and other suites give other runs.
   if (host.page === undefined || suite !== "simulated") return;

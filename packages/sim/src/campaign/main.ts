@@ -5,6 +5,7 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { isMainThread, parentPort, Worker } from "node:worker_threads";
 import { nativeSuite } from "@sealane/crypto/native";
+import { userShell } from "@sealane/wire/internal";
 import { terminal } from "../terminal.js";
 import { simulationCommand } from "./command.js";
 import { type RunSettings, runSettings, type Summary, shrinkSettings } from "./settings.js";
@@ -44,6 +45,7 @@ async function main(): Promise<void> {
       return summary;
     },
     shrink: (settings) => ask({ type: "shrink", settings }),
+    word: userShell(process).word,
     nowMs: () => performance.now(),
   });
   for (const worker of all) await worker.terminate();
