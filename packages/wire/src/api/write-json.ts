@@ -4,7 +4,7 @@
  */
 
 import { WireError } from "../errors.js";
-import { fieldsOf } from "../unknown.js";
+import { fieldsOf, isDate } from "../unknown.js";
 import { Decimal } from "./json-numbers.js";
 import { fieldName } from "./schema.js";
 
@@ -36,7 +36,7 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
 
   function write(given: unknown): string | undefined {
     if (given instanceof Decimal) return given.text;
-    if (given instanceof Date && Number.isNaN(given.getTime())) refuse("an invalid Date");
+    if (isDate(given) && Number.isNaN(given.getTime())) refuse("an invalid Date");
     // As in `JSON.stringify`, a bigint can inherit the method too. Any field may be read.
     const toJSON = (given as { readonly toJSON?: unknown } | null | undefined)?.toJSON;
     const part: unknown = typeof toJSON === "function" ? toJSON.call(given, `${path.at(-1) ?? ""}`) : given;
