@@ -5,11 +5,12 @@
 import { mkdir, realpath } from "node:fs/promises";
 import { performance } from "node:perf_hooks";
 import { setImmediate } from "node:timers";
+import { realClock } from "@sealane/client/internal";
 import type { Socket as Link, Platform, SocketHandlers } from "@sealane/client/platform";
 import { recordsApp } from "@sealane/node/app";
 import { readFolder } from "@sealane/node/embedded";
 import { errorCode, errorMessage } from "@sealane/wire";
-import { pause, realClock } from "./clocks.js";
+import { pause } from "./clocks.js";
 import { FolderError } from "./errors.js";
 import { explainCall, Unusable } from "./explain.js";
 import { type NoAnswer, refuseOldHolder, visit } from "./guest.js";

@@ -1,23 +1,11 @@
 /** The two clocks of a handle: the one for its waits, and the time of day that a test may give. */
-import { performance } from "node:perf_hooks";
-import { clearTimeout, setTimeout } from "node:timers";
-import type { Clock } from "@sealane/client";
+import { realClock } from "@sealane/client/internal";
 import { errorMessage } from "@sealane/wire";
 
 /** A clock that is merely corrected goes back by less than this. */
 export const BACK_MS_MAX = 1_000;
 /** The last ms of the year 9999. */
 const TIME_MS_MAX = 253_402_300_799_999;
-
-/** The fake timers of a test replace the global functions, and not these. */
-export const realClock: Clock = {
-  nowMs: () => performance.now(),
-  after(ms, callback, isBackground = false) {
-    const timer = setTimeout(callback, ms);
-    if (isBackground) timer.unref();
-    return () => clearTimeout(timer);
-  },
-};
 
 /** @param isBackground - The process may end meanwhile. */
 export function pause(ms: number, isBackground = false): Promise<void> {

@@ -5,7 +5,7 @@
  * carries out all outputs in their order.
  */
 
-import { clearTimeout, setImmediate, setTimeout } from "node:timers";
+import { setImmediate } from "node:timers";
 import { pemEncode } from "@sealane/crypto";
 import type { Frame, FrameVerdict } from "@sealane/transport";
 import type { NodeState } from "@sealane/wire/api";
@@ -20,7 +20,6 @@ import { NOTHING_YET } from "../core/state/restart.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
-import { clockWatch } from "./clock-watch.js";
 import type { SnapshotFileOutput } from "./directory/snapshot-store.js";
 import { type Storage, storageOf } from "./directory/storage.js";
 import { issuerFollower } from "./issuer-keys.js";
@@ -29,15 +28,13 @@ import type { Asker } from "./joining/node-client.js";
 import { pastEndpoint } from "./past/past-endpoint.js";
 import { PastHost } from "./past/past-host.js";
 import type { NodePorts } from "./ports.js";
-import { nowMs, sleepMeter, timeOfDayMs } from "./shared/clock.js";
+import { nowMs } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
 import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
 import type { Beginning, Site } from "./start/beginning.js";
+import { ticker } from "./ticker.js";
+import { timeKeeper } from "./time-keeper.js";
 
-/** Node.js fires a timer at once if its delay is too long. The core never needs more than this. */
-const TIMER_MS_MAX = 60_000;
-/** The core learns the time of day again when somebody has changed it by this many ms. */
-const CLOCK_STEP_MS = 1_000;
 const WORK: Input = { type: "work" };
 
 export class NodeHost {
@@ -64,29 +61,12 @@ export class NodeHost {
   readonly #sessions = new Map<number, SessionLink>();
   #nextSession = 0;
   #turnIsDue = false;
-  #timer: NodeJS.Timeout | undefined;
-  /** When the timer fires; `Infinity` if it is not set. */
-  #timerMs = Number.POSITIVE_INFINITY;
-  /** When the core wants the next input, if nothing happens before. */
-  #dueMs = Number.POSITIVE_INFINITY;
-  /** The time of day minus the clock for timers, as the core knows it. At first they are equal. */
-  #aheadMs = 0;
-  readonly #sleptMs = sleepMeter();
+  readonly #ticker: ReturnType<typeof ticker>;
+  readonly #time: ReturnType<typeof timeKeeper>;
   /** A joiner compares clocks from then on, because it learns from its log which nodes exist. */
   #isReady = false;
   #stopped = false;
   #left: Deferred<void> | undefined;
-  readonly #clocks = clockWatch({
-    others: () => otherUrls(this.state),
-    knowsPrimary: () => this.core.replication.primary !== undefined,
-    ask: async (url) => (await askNetwork(url, this.asker))?.aheadMs,
-    onCompared: (aheadMs, majority) => {
-      // The result says nothing about a clock that was set meanwhile.
-      const comparedMs = this.#aheadMs;
-      this.#give(() => undefined);
-      if (this.#aheadMs === comparedMs) this.handle({ type: "clock-compared", aheadMs, majority });
-    },
-  });
 
   /** @param onFailed - Must stop this host at once, because the core must get no more input. */
   constructor(site: Site, ports: NodePorts, beginning: Beginning, onFailed: (error: unknown) => void) {
@@ -98,6 +78,16 @@ export class NodeHost {
     this.#snapshotFiles = snapshots;
     this.#onFailed = onFailed;
     this.#keyring = keyring;
+    this.#ticker = ticker(() => this.handle({ type: "tick" }), site.settings.isEmbedded === true);
+    this.#time = timeKeeper({
+      given: site.settings.clock,
+      give: (input) => this.#give(input),
+      // A node that resumes knows the others at once, and should hear them before it can lead.
+      mayCompare: () => !this.#stopped && (this.#isReady || core.replication.activeNodes.includes(this.state.nodeId)),
+      others: () => otherUrls(this.state),
+      knowsPrimary: () => core.replication.primary !== undefined,
+      ask: async (url) => (await askNetwork(url, this.asker))?.aheadMs,
+    });
     ports.setCertificate(keyring);
     this.#snapshots = snapshotEndpoint(snapshots, core);
     this.#storage = storageOf(ledger, site.dataDir, "replay" in start ? start.replay.hardState : NOTHING_YET, nowMs, {
@@ -110,8 +100,8 @@ export class NodeHost {
       observer?.({ type: "disk", state, freeBytes, ...(lacksDescriptors && { lacksDescriptors }), atMs: nowMs() });
       this.handle({ type: "disk", state });
     });
-    if (site.settings.clock === undefined) this.handle({ type: "clock-compared", aheadMs: undefined });
-    setImmediate(() => this.#compareClocks());
+    this.#time.start();
+    setImmediate(this.#time.compare);
     this.#past = new PastHost(site, ledger, this);
     this.#pastEndpoint = pastEndpoint(this.#past.files, core, site.problems);
     this.#issuers = new Map(app.issuers.map((issuer) => [issuer, issuerFollower(issuer, this, observer)]));
@@ -228,8 +218,8 @@ export class NodeHost {
       this.#stopping.abort();
       const isSound = this.#endCore();
       this.#stopped = true;
-      clearTimeout(this.#timer);
-      this.#clocks.stop();
+      this.#ticker.stop();
+      this.#time.stop();
       // If the core failed, nobody knows the outcome of a request. Then the client gets no answer,
       // and its connection closes.
       if (isSound) for (const answer of this.#answers.values()) answer(refusal(stopping()));
@@ -263,36 +253,11 @@ export class NodeHost {
     if (this.#stopped) return undefined;
     this.#scheduleTurn();
     try {
-      return input(this.core, this.#now());
+      return input(this.core, this.#time.now(this.core));
     } catch (error) {
       this.#fail(error);
       return undefined;
     }
-  }
-
-  /**
-   * The time for the core. If somebody has set the clock of the machine, this tells the core first,
-   * and compares the clock with those of the other nodes.
-   */
-  #now(): number {
-    const timerMs = nowMs();
-    const { clock } = this.#site.settings;
-    const wallMs = (clock ?? timeOfDayMs)();
-    if (clock !== undefined) this.core.handle({ type: "clock", wallMs }, timerMs);
-    else if (Math.abs(wallMs - timerMs - this.#aheadMs) >= CLOCK_STEP_MS) {
-      this.#aheadMs = wallMs - timerMs;
-      this.core.handle({ type: "clock", wallMs, sleptMs: this.#sleptMs() }, timerMs);
-      this.core.handle({ type: "clock-compared", aheadMs: undefined }, timerMs);
-      this.#compareClocks();
-    }
-    return timerMs;
-  }
-
-  /** A node that resumes knows the others at once, and should hear them before it can lead. */
-  #compareClocks(): void {
-    if (this.#site.settings.clock !== undefined) return; // The core trusts a host that compares none.
-    if (!this.#stopped && (this.#isReady || this.core.replication.activeNodes.includes(this.state.nodeId)))
-      void this.#clocks.compare();
   }
 
   #scheduleTurn(): void {
@@ -305,34 +270,13 @@ export class NodeHost {
     this.#turnIsDue = false;
     if (this.#stopped) return;
     try {
-      let timerMs = this.#now();
-      for (; this.core.hasWork(timerMs); timerMs = this.#now()) this.core.handle(WORK, timerMs);
+      let timerMs = this.#time.now(this.core);
+      for (; this.core.hasWork(timerMs); timerMs = this.#time.now(this.core)) this.core.handle(WORK, timerMs);
       this.core.handle({ type: "flush" }, timerMs);
-      this.#dueMs = this.#carryOutAll();
-      this.#wait();
+      this.#ticker.waitUntil(this.#carryOutAll());
     } catch (error) {
       this.#fail(error);
     }
-  }
-
-  /**
-   * Makes sure that the core gets a tick when it wants one. Most turns ask for a later tick than
-   * the turn before. Then the timer stays as it is, because setting it anew in each turn costs more
-   * than one call that comes too early.
-   */
-  #wait(): void {
-    const timerMs = nowMs();
-    // A timer would wait for 1 ms at least.
-    if (this.#dueMs <= timerMs) setImmediate(() => this.handle({ type: "tick" }));
-    if (this.#dueMs <= timerMs || this.#timerMs <= this.#dueMs) return;
-    clearTimeout(this.#timer);
-    const delayMs = Math.min(this.#dueMs - timerMs, TIMER_MS_MAX);
-    this.#timerMs = timerMs + delayMs;
-    this.#timer = setTimeout(() => {
-      this.#timerMs = Number.POSITIVE_INFINITY;
-      this.#wait();
-    }, delayMs);
-    if (this.#site.settings.isEmbedded) this.#timer.unref();
   }
 
   /** @returns the time at which the core wants the next input, if nothing happens before. */
@@ -411,7 +355,7 @@ export class NodeHost {
         break;
       case "ready":
         this.#isReady = true;
-        this.#compareClocks();
+        this.#time.compare();
         this.#noteNodes();
         this.ready.resolve();
         break;
