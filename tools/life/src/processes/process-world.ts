@@ -116,9 +116,12 @@ export class ProcessWorld implements World {
 
   async grow(id: string, firstDay: (client: ProvingClient) => Promise<void>): Promise<NodeNumber[]> {
     const folder = join(this.#dir, "ledger");
-    const ledger = await open(folder, { app: accountsApp(library, 0), as: { id, roles: [ROLE] } });
+    const load = () => open(folder, { app: accountsApp(library, 0), as: { id, roles: [ROLE] } });
+    const ledger = await load();
     try {
-      await firstDay(ledger as ProvingClient); // It names its endpoints as text.
+      // After a hot reload, the old handle works with the new handlers.
+      const reloaded = await load();
+      await firstDay(ledger as ProvingClient).finally(() => reloaded.close()); // It names its endpoints as text.
     } finally {
       await ledger.close();
     }
