@@ -9,7 +9,7 @@ import { freePorts } from "../../../packages/node/src/testing.js";
 import { packBuilt } from "./built-package.js";
 import { type Shell, sh } from "./machine.js";
 import { newUser } from "./new-user.js";
-import { NEXT_ENV, PRINTED, ROUTE, serving, TOOLS, writeFiles } from "./users-tools.js";
+import { NEXT_ENV, PRINTED, ROUTE, STRICT, serving, TOOLS, TYPED, writeFiles } from "./users-tools.js";
 
 const dir = await mkdtemp(join(tmpdir(), "sealane-next-"));
 let project: Shell;
@@ -96,6 +96,11 @@ test("after a hot reload the new handlers run, and git sees no key", async () =>
   const number = Number(/\d+$/.exec(await get("fee")));
   expect(await get("shown")).toContain(`fee 3, number ${number + 1}`);
   expect(await sh("git status --porcelain --untracked-files=all fees", project)).toBe("");
+});
+
+test.each(["main.cts", "main.mts"])("the types that %s gets have no mistake of their own", async (file) => {
+  await writeFiles(project.cwd, { [`typed/${file}`]: TYPED });
+  await sh(`npx tsc --module node16 ${STRICT} --noEmit typed/${file}`, project);
 });
 
 test("each entry point has the right types for each resolution", async () => {

@@ -53,6 +53,11 @@ const OTHER_ENTRIES = `
     return [result, error instanceof ClientError, error.code].join();
   }`;
 const OTHERS_PRINT = "proven,true,not-found";
+/** Its end fails if the package has no types, and all is `any`. */
+export const TYPED = `${IN_A_FUNCTION}${OTHER_ENTRIES.replace("(cause)", "(cause: any)")}
+  // @ts-expect-error
+  export const wrong = () => open(1);`;
+export const STRICT = "--strict --target es2022 --lib es2022 --types node";
 
 export async function writeFiles(cwd: string, files: Readonly<Record<string, string>>): Promise<void> {
   for (const [name, text] of Object.entries(files)) {
@@ -152,19 +157,15 @@ export function testUsersTools(installed: () => { project: Shell; packed: string
   });
 
   test.each([
-    // The package has two sets of types, and one case checks each of them whole.
-    ["node10", "commonjs", "main.ts", "--skipLibCheck"],
-    ["node16", "node16", "main.cts", ""],
-    ["node16", "node16", "main.mts", ""],
-    ["nodenext", "nodenext", "main.cts", "--skipLibCheck"],
-    ["bundler", "preserve", "main.mts", "--skipLibCheck"],
-  ])("TypeScript compiles it with the resolution %s, as %s from %s", async (resolution, module, file, skip) => {
-    // This fails if the package has no types, and all is `any`.
-    const wrong = "// @ts-expect-error\nexport const wrong = () => open(1);\n";
-    const typed = `${IN_A_FUNCTION}${OTHER_ENTRIES.replace("(cause)", "(cause: any)")}\n${wrong}`;
-    const shell = await folder(`typescript-${resolution}-${file}`, { [file]: typed });
-    const flags = `--module ${module} --moduleResolution ${resolution} --strict --target es2022 --types node`;
-    await sh(`tsc ${flags} --lib es2022 ${skip} ${file}`, shell);
+    ["node10", "commonjs", "main.ts"],
+    ["node16", "node16", "main.cts"],
+    ["node16", "node16", "main.mts"],
+    ["nodenext", "nodenext", "main.cts"],
+    ["bundler", "preserve", "main.mts"],
+  ])("TypeScript compiles it with the resolution %s, as %s from %s", async (resolution, module, file) => {
+    const shell = await folder(`typescript-${resolution}-${file}`, { [file]: TYPED });
+    // The deep run also checks the package's own types.
+    await sh(`tsc --module ${module} --moduleResolution ${resolution} ${STRICT} --skipLibCheck ${file}`, shell);
     expect(await sh(`node ${file.replace(/ts$/, "js")} 2>&1`, shell)).toBe(PRINTED);
   });
 
@@ -196,6 +197,6 @@ export function testUsersTools(installed: () => { project: Shell; packed: string
     const { packed } = installed();
     await sh(`publint run ${packed} --strict`, shell);
     // Each entry point takes seconds. The deep run checks them all.
-    await sh(`attw ${packed} --entrypoints . client node/app`, shell);
+    await sh(`attw ${packed} --entrypoints .`, shell);
   });
 }
