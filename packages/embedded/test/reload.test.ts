@@ -74,6 +74,18 @@ test("the old handlers continue if the new ones cannot start", async () => {
   expect(await feeOf(first)).toBe(1);
 });
 
+test("the old handlers do not open data that a failed migration has changed in part", async () => {
+  const folder = await newFolder();
+  const fill = migration("fill", (tx) => {
+    for (let key = 0; key < 5_000; key++) tx.map(totals).put(`${10_000 + key}`, 1);
+  });
+  const half = migration("half", { map: totals, each: (_, key) => expect(key).not.toBe("14999") });
+  await expect(open(folder, { app: appWith(1, {}, { migrations: [fill, half] }) })).rejects.toThrow('"half" failed');
+  await expect(open(folder, { app: appWith(1, {}, { migrations: [fill] }) })).rejects.toThrow(
+    /has begun "half" as migration 2, and has not finished it/,
+  );
+});
+
 test("the same handlers take nothing over, and a new observer does", async () => {
   const folder = await newFolder();
   const starts = [];

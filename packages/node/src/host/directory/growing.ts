@@ -46,11 +46,15 @@ export function requireMigrations({ path }: DataDir, state: Reader, { migrations
   const begun = current === undefined ? done : [...done, current.name];
   const at = begun.findIndex((name, index) => migrations[index]?.name !== name);
   if (at < 0) return;
-  const what = `The ledger in ${path} has run "${safeText(begun[at] ?? "")}" as migration ${at + 1}`;
+  const isUnfinished = at === done.length;
+  const what = `The ledger in ${path} has ${isUnfinished ? "begun" : "run"} "${safeText(begun[at] ?? "")}" as migration ${at + 1}`;
   const other = migrations[at]?.name;
+  const later = isUnfinished
+    ? "and has not finished it. Use a version of this application in which a migration of that name works"
+    : "so a later version of this application has migrated the data. Use that one";
   const why =
     other === undefined
-      ? "so a later version of this application has migrated the data. Use that one"
+      ? later
       : `but this application has "${safeText(other)}" there. Keep the names and their order, and add new ones at the end`;
   throw new NodeError("other-app", `${what}, ${why}.`);
 }
