@@ -1,20 +1,39 @@
 /** Keeps a ledger safe from the builds of Next.js, which delete and copy folders without a word. */
 import { existsSync } from "node:fs";
-import { basename, dirname, isAbsolute, relative, resolve, sep } from "node:path";
+import { isAbsolute, relative, resolve, sep } from "node:path";
+import { fieldsOf } from "@sealane/wire";
 
+const BUILD_DEFAULT = ".next";
 const warned = new Set<string>();
+
+/** A folder that the next build empties, and the project to which it belongs. */
+interface Build {
+  readonly path: string;
+  readonly project: string;
+}
 
 /**
  * @param path - As the program has given it.
  * @returns the absolute path of the folder.
- * @throws {TypeError} if the next build would delete it.
+ * @throws {TypeError} if the next build would delete it, or if the path has two meanings.
  */
 export function folderFor(path: string): string {
-  const folder = resolve(path);
-  // Next.js sets one of these in each of its processes.
-  if ((process.env.NEXT_RUNTIME ?? process.env.NEXT_PHASE) === undefined) return folder;
-  const build = buildAround(folder);
-  if (build !== undefined) return outsideOf(build, path);
+  // A standalone server sets the first variable, and the command `next` the second.
+  const { __NEXT_PRIVATE_STANDALONE_CONFIG: config, NEXT_RUNTIME: runtime } = process.env;
+  if (config === undefined && runtime === undefined) return resolve(path);
+  const { distDir } = fieldsOf(JSON.parse(config || "{}"));
+  const name = typeof distDir === "string" ? distDir : BUILD_DEFAULT;
+  const home = buildAround(process.cwd(), name);
+  const folder = home === undefined || isAbsolute(path) ? resolve(path) : fromProject(home, path);
+  const build = buildAround(folder, name) ?? buildAround(folder, BUILD_DEFAULT);
+  if (build !== undefined) {
+    const rescue = existsSync(folder) ? "If you need what is there, move it out. " : "";
+    throw new TypeError(
+      `the next build of Next.js deletes ${folder}. ${rescue}Give \`open\` a path outside ${build.path}`,
+    );
+  }
+  if (folder !== resolve(path))
+    warnOnce(`this server works in its build, so "${path}" means ${folder}. An absolute path ends this warning`);
   if (isAbsolute(path) && isWithin(".", path)) {
     const harm = "Next.js copies that ledger and its private keys into its build, or fails on its sockets";
     const advice = `Write "./${relative(".", path).replaceAll(sep, "/")}", or read the path from a variable of the environment`;
@@ -25,29 +44,27 @@ export function folderFor(path: string): string {
 
 /**
  * A standalone server moves into its build when it starts. So a relative path must begin in the
- * project, as it does for `next dev` and `next start`. But a folder that is there may have entries.
+ * project, as it does for `next dev` and `next start`. But a folder that it finds may have entries.
  */
-function outsideOf(build: string, path: string): string {
-  const [inBuild, inProject] = [resolve(path), resolve(dirname(build), path)];
-  const danger = `the next build of Next.js deletes ${inBuild}`;
-  if (existsSync(inBuild))
-    throw new TypeError(`${danger}. If you need what is there, move it out of ${build}. Give \`open\` a path outside`);
-  if (isWithin(build, inProject)) throw new TypeError(`${danger}. Give \`open\` a path outside ${build}`);
-  warnOnce(`${danger}, so the ledger is in ${inProject}. An absolute path ends this warning`);
-  return inProject;
+function fromProject({ path: build, project }: Build, path: string): string {
+  const [found, meant] = [resolve(path), resolve(project, path)];
+  if (found === meant || !existsSync(found)) return meant;
+  if (isWithin(build, found) || !existsSync(meant)) return found;
+  throw new TypeError(`in this server, "${path}" may mean ${found} or ${meant}. Give \`open\` an absolute path`);
 }
 
-/** Only a build in its project is deleted. A server that was copied away has none around it. */
-function buildAround(folder: string): string | undefined {
-  const parent = dirname(folder);
-  if (parent === folder) return undefined;
-  // The option `distDir` gives it another name. A standalone server has one more within it.
-  const isBuild = basename(folder) === ".next" || has(folder, "BUILD_ID");
-  return buildAround(parent) ?? (isBuild && has(parent, "package.json") ? folder : undefined);
-}
-
-function has(folder: string, name: string): boolean {
-  return existsSync(resolve(folder, name));
+/**
+ * It looks at no file of the build, because a new one may be under way. A server that was copied
+ * away has no project around it, so nothing builds there.
+ * @param name - The path from a project to its build.
+ */
+function buildAround(folder: string, name: string): Build | undefined {
+  const parts = folder.split(sep);
+  const projects = parts.map((_, index) => parts.slice(0, index + 1).join(sep) + sep);
+  // The outermost counts, because a standalone server has a copy of its project within the build.
+  return projects
+    .map((project) => ({ project, path: resolve(project, name) }))
+    .find(({ project, path }) => isWithin(path, folder) && existsSync(resolve(project, "package.json")));
 }
 
 function isWithin(folder: string, path: string): boolean {

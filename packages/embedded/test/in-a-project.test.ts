@@ -42,10 +42,10 @@ test.each(["~", "~/ledger", "~\\ledger"])("%s is refused, because it is not the 
 });
 
 /** @returns the warnings so far. */
-function inNext(cwd = process.cwd()) {
+function inNext(variable, value, cwd = process.cwd()) {
   const spies = [vi.spyOn(process, "emitWarning").mockImplementation(() => {}), vi.spyOn(process, "cwd")];
   spies[1].mockReturnValue(cwd);
-  vi.stubEnv("NEXT_RUNTIME", "nodejs");
+  vi.stubEnv(variable, value);
   onTestFinished(() => {
     for (const spy of spies) spy.mockRestore();
     vi.unstubAllEnvs();
@@ -55,23 +55,33 @@ function inNext(cwd = process.cwd()) {
 
 test("in Next.js, a path that a build may copy causes one warning", async () => {
   const paths = [join(process.cwd(), "data", "none"), "./none", await newFolder()];
-  const warnings = inNext();
+  const warnings = inNext("NEXT_RUNTIME", "nodejs");
   for (const path of [...paths, ...paths]) await open(path, { create: false }).catch(() => {});
   expect(warnings()).toEqual([expect.stringMatching(/private keys.* Write "\.\/data\/none"/)]);
 });
 
-test.each([".next", "other-dist"])("a server in %s keeps no ledger where a build deletes it", async (name) => {
-  const project = await newFolder();
-  const server = join(project, name, "standalone");
-  await mkdir(join(server, "copied"), { recursive: true });
-  for (const file of ["package.json", `${name}/BUILD_ID`, `${name}/standalone/package.json`])
-    await writeFile(join(project, file), "{}");
-  const warnings = inNext(server);
+/** A project with a standalone server in its build, as if this process were that server. */
+async function inStandalone(distDir, within = "") {
+  const project = join(await newFolder(), "apps", "web");
+  const server = join(project, distDir, "standalone", within);
+  await mkdir(server, { recursive: true });
+  for (const folder of [project, server]) await writeFile(join(folder, "package.json"), "{}");
+  const warnings = inNext("__NEXT_PRIVATE_STANDALONE_CONFIG", JSON.stringify({ distDir }), server);
+  return { project, server, warnings };
+}
 
+test.each([
+  ["./.next", ""],
+  ["./build/next", ""],
+  ["./build", "apps/web"],
+])("a server in %s/standalone/%s keeps no ledger where a build deletes it", async (distDir, within) => {
+  const { project, server, warnings } = await inStandalone(distDir, within);
+  await mkdir(join(server, "copied"));
   await (await open("./ledger")).close();
   expect(await readdir(project)).toContain("ledger");
-  expect(warnings()).toEqual([expect.stringContaining(`so the ledger is in ${join(project, "ledger")}.`)]);
+  expect(warnings()).toEqual([expect.stringContaining(`"./ledger" means ${join(project, "ledger")}.`)]);
   await expect(open(join(server, "ledger"))).rejects.toThrow(/next build of Next.js deletes.* a path outside/);
+  await expect(open(join(distDir, "ledger"))).rejects.toThrow(/next build of Next.js deletes/);
   await expect(open("./copied")).rejects.toThrow(/move it out/);
   expect((await readdir(server)).sort()).toEqual(["copied", "package.json"]);
 
@@ -79,4 +89,21 @@ test.each([".next", "other-dist"])("a server in %s keeps no ledger where a build
   await rm(join(project, "package.json"));
   await (await open("./ledger")).close();
   expect(await readdir(server)).toContain("ledger");
+});
+
+test("a path that climbs out of the build begins no second ledger", async () => {
+  const { project } = await inStandalone("./.next");
+  const [meant, found] = [join(project, "../../data"), join(project, "data")];
+  const certificateOf = async (path) => {
+    const ledger = await open(path);
+    await ledger.close();
+    return ledger.serviceCertificate;
+  };
+  const first = await certificateOf(meant);
+  expect(await certificateOf("../../data")).toBe(first);
+  // The program may have known where its server works.
+  const second = await certificateOf(found);
+  await expect(open("../../data")).rejects.toThrow(/may mean .* an absolute path/);
+  await rm(meant, { recursive: true });
+  expect(await certificateOf("../../data")).toBe(second);
 });

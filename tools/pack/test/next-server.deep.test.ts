@@ -4,7 +4,7 @@
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { freePorts } from "../../../packages/node/src/testing.js";
 import { packBuilt } from "./built-package.js";
 import { type Shell, sh } from "./machine.js";
@@ -34,13 +34,16 @@ const FEE_PAGE = `
   import { ledger } from "../../fees.js";
   export const dynamic = "force-dynamic";
   export default async function Page() { return (await ledger.call("POST /fees")).result; }`;
+const configWith = (more = {}) => ({
+  "next.config.mjs": `export default ${JSON.stringify({ output: "standalone", ...more })};`,
+});
 
 beforeAll(async () => {
   packed = await packBuilt(join(dir, "package"));
   project = await newUser(join(dir, "project"), NEXT_ENV);
   await writeFiles(project.cwd, {
     "package.json": "{}",
-    "next.config.mjs": 'export default { output: "standalone" };',
+    ...configWith(),
     "fees.js": feeModule(1),
     "app/example/route.js": ROUTE,
     "app/fee/route.js": feeRoute(),
@@ -66,23 +69,24 @@ test.each(["--turbopack", "--webpack"])("a standalone server of %s runs far from
   expect(await get("fee")).toBe("fee 1, number 3");
 });
 
-test("a standalone server that runs in its project keeps its ledger through the next build", async () => {
-  const numbers = [];
+test.each([
+  [".next", {}],
+  ["build/next", { distDir: "build/next", serverExternalPackages: ["sealane"] }],
+])("a standalone server that runs in %s keeps its ledger through the next build", async (build, more) => {
+  await writeFiles(project.cwd, configWith(more));
+  onTestFinished(() => writeFiles(project.cwd, configWith()));
   await sh("rm -rf .next fees", project);
-  for (let builds = 0; builds < 2; builds++) {
+  for (const number of [1, 2]) {
     await sh("npx next build", project);
     const [port] = await freePorts(1);
-    const get = await serving("node .next/standalone/server.js", {
-      ...project,
-      env: { ...project.env, PORT: `${port}` },
-    });
-    numbers.push(await get("fee"));
+    const env = { ...project.env, PORT: `${port}` };
+    const get = await serving(`node ${build}/standalone/server.js`, { ...project, env });
+    expect(await get("fee")).toBe(`fee 1, number ${number}`);
   }
-  expect(numbers).toEqual(["fee 1, number 1", "fee 1, number 2"]);
 });
 
 test("after a hot reload the new handlers run, and git sees no key", async () => {
-  await sh("rm -rf .next fees && git init -q", project);
+  await sh("rm -rf .next build fees && git init -q", project);
   const get = await serving("npx next dev --hostname 127.0.0.1 --port 0", project);
   const until = (route: string) => expect.poll(() => get(route), { timeout: 120_000, interval: 200 });
   expect(await get("fee")).toBe("fee 1, number 1");
