@@ -20,8 +20,8 @@ async function doorOf(folder: string) {
   const file = join(folder, "guests/holder.json");
   const note = JSON.parse(await readFile(file, "utf8"));
   const pathOf = (address) => (/^[\\/]/.test(address) ? address : join(folder, "guests", address));
-  const moveTo = (address) => writeFile(file, JSON.stringify({ ...note, address }));
-  return { address: note.address, path: pathOf(note.address), pathOf, moveTo };
+  const change = (fields) => writeFile(file, JSON.stringify({ ...note, ...fields }));
+  return { address: note.address, path: pathOf(note.address), pathOf, change };
 }
 
 export function testStrangers(system: () => System): void {
@@ -43,16 +43,28 @@ export function testStrangers(system: () => System): void {
     expect(heard).toMatch(/^(\0\0\0.\{"version":2,"nonce":"\w+"\}(\0\0\0!.{33})?)+$/s);
   });
 
+  test("a process that knows the address and the protocol, but not the secret, is not served", async () => {
+    const folder = await newFolder();
+    const [holder, guest] = await Promise.all([openedOn(system(), folder), actorOn(system())]);
+    await holder("put", KEY, VALUE);
+    const { change } = await doorOf(folder);
+    await change({ secret: "0".repeat(64) });
+    await expect(guest("open", folder, { timeoutMs: 3_000 })).rejects.toMatchObject({ code: "timeout" });
+    await change({});
+    await guest("open", folder, {});
+    expect(await guest("get", KEY)).toBe(VALUE);
+  });
+
   test("a stranger gets no value from the holder, and learns nothing by passing messages on", async () => {
     const folder = await newFolder();
     const [holder, stranger] = await Promise.all([openedOn(system(), folder), actorOn(system())]);
     await holder("put", KEY, VALUE);
-    const { address, path, pathOf, moveTo } = await doorOf(folder);
+    const { address, path, pathOf, change } = await doorOf(folder);
     for (const bytes of [framed({ version: 1 }), HELLO + framed({}), HELLO + framed("x".repeat(5_000))])
       expect(await stranger("send", path, bytes)).toMatch(ONLY_HELLO);
 
     await stranger("listen", pathOf(`${address}-relay`), { relayTo: path });
-    await moveTo(`${address}-relay`);
+    await change({ address: `${address}-relay` });
     const guest = await openedOn(system(), folder);
     expect(await guest("get", KEY)).toBe(VALUE);
     await guest("put", KEY, `${VALUE}!`);
