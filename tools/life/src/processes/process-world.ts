@@ -117,13 +117,12 @@ export class ProcessWorld implements World {
   async grow(id: string, firstDay: (client: ProvingClient) => Promise<void>): Promise<NodeNumber[]> {
     const folder = join(this.#dir, "ledger");
     const load = () => open(folder, { app: accountsApp(library, 0), as: { id, roles: [ROLE] } });
-    const ledger = await load();
+    // After a hot reload, the old handle works with the new handlers.
+    const [ledger, reloaded] = [await load(), await load()];
     try {
-      // After a hot reload, the old handle works with the new handlers.
-      const reloaded = await load();
-      await firstDay(ledger as ProvingClient).finally(() => reloaded.close()); // It names its endpoints as text.
+      await firstDay(ledger as ProvingClient); // It names its endpoints as text.
     } finally {
-      await ledger.close();
+      await Promise.all([ledger.close(), reloaded.close()]);
     }
     const keys = join(folder, "member0");
     this.#members = [{ signing: `${keys}.private.pem`, encryption: `${keys}.encryption.private.pem` }];
