@@ -37,3 +37,12 @@ test("each shell sets variables in its own way", () => {
   expect(cmd.setVariables(variables)).toEqual(["set A=1", "set B=R^&D ^(old^)"]);
   expect(powerShell.setVariables(variables)).toEqual(["$env:A = '1'", "$env:B = 'R&D (old)'"]);
 });
+
+test("a variable for one command does not stay set", () => {
+  const shells = [userShell({ platform: "linux", env: {} }), cmd, powerShell];
+  expect(shells.map((shell) => shell.withVariable("A", "R&D", "run"))).toEqual([
+    "A='R&D' run",
+    "set A=R^&D& run & set A=",
+    "$env:A = 'R&D'; run; $env:A = $null",
+  ]);
+});
