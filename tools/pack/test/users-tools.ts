@@ -102,7 +102,11 @@ export function testUsersTools(installed: () => { project: Shell; packed: string
     const flags = `--bundle --platform=node --format=${format} --log-level=warning`;
     expect(await sh(`esbuild ${source} ${flags} --outfile=out/a.${extension} 2>&1`, shell)).toBe("");
     expect(await runAlone(shell, "out", `a.${extension}`)).toBe(PRINTED);
-    expect(await readFile(join(shell.cwd, `out/a.${extension}`), "utf8")).not.toMatch(/@aws-sdk|\/package\.json/);
+    const code = await readFile(join(shell.cwd, `out/a.${extension}`), "utf8");
+    // One line asks whether a folder around a build of Next.js is a project. It reads nothing.
+    expect(code.split("\n").filter((line) => /@aws-sdk|package\.json/.test(line))).toEqual([
+      expect.stringMatching(/\(\{ project: .*existsSync.*, "package\.json"\)/),
+    ]);
     await sh(`esbuild others.mjs ${flags} --outfile=out/b.${extension}`, shell);
     expect(await runAlone(shell, "out", `b.${extension}`)).toBe(`${OTHERS_PRINT}\n`);
   });
