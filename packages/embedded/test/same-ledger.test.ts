@@ -79,7 +79,7 @@ test
   },
 );
 
-test.skipIf(process.platform === "win32").each([
+test.each([
   ["the folder of chunks is removed", (folder) => remove(folder, "ledger")],
   ["the chunks are removed", (folder) => chunks(folder).map((path) => remove(path))],
   ["a full chunk is removed", (folder) => remove(chunks(folder).find((path) => statSync(path).size > 1e6))],
