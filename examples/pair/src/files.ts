@@ -24,7 +24,7 @@ export function load<Content>(path: string, kind: string): Content {
 
 /** Makes the names in a folder durable. */
 export function syncFolder(path: string): void {
-  if (process.platform === "win32") return; // It cannot, and its journal does that.
+  if (process.platform === "win32") return; // Windows cannot sync a folder.
   const folder = fs.openSync(path, "r");
   fs.fsyncSync(folder);
   fs.closeSync(folder);
