@@ -6,9 +6,9 @@ import { type Indexes, isIndex } from "./indexes.js";
 import { compareKeys } from "./key-id.js";
 import type { MapHandle } from "./map-handle.js";
 import { tuple } from "./ordered-codecs.js";
-import { EMPTY } from "./pages.js";
+import { EMPTY } from "./pages/pages.js";
 import { type Bound, boundsOf, type KeyPrefix, lastWith, next, type Range } from "./range.js";
-import type { EntryAddress, Tree } from "./tree.js";
+import type { EntryAddress, Tree } from "./pages/tree.js";
 
 /** "latest" has everything that was applied, "committed" only what is committed. */
 export type StateName = "latest" | "committed";

@@ -12,10 +12,10 @@ import { copiedMaps, type IterableMap, installMaps, type WholeMap } from "./depr
 import { KvError } from "./errors.js";
 import { Indexes, isIndex, leftOutName } from "./indexes.js";
 import type { IndexedMap } from "./map-handle.js";
-import { EMPTY, type PageChanges, Pages } from "./pages.js";
+import { EMPTY, type PageChanges, Pages } from "./pages/pages.js";
 import { type MapVersion, type StateName, type StateReader, StoreReader } from "./reader.js";
 import { Transaction } from "./transaction.js";
-import { type EntryAddress, Tree } from "./tree.js";
+import { type EntryAddress, Tree } from "./pages/tree.js";
 
 /** What a snapshot adds to a key and its value: two lengths, a seqno, and padding. */
 const KEY_OVERHEAD_BYTES = 32;

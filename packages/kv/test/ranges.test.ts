@@ -2,7 +2,7 @@
 import { seqno, view } from "@sealane/wire";
 import { expect, test, vi } from "vitest";
 import { integer, map, Store, utf8Text } from "../src/index.js";
-import { Pages } from "../src/pages.js";
+import { Pages } from "../src/pages/pages.js";
 
 const LENGTH = 1_000;
 const numbers = map("numbers", {

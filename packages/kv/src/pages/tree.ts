@@ -4,7 +4,7 @@
  * version of the map, and it costs nothing to keep one.
  */
 import type { TxId } from "@sealane/wire";
-import { compareKeys } from "./key-id.js";
+import { compareKeys } from "../key-id.js";
 import {
   childAt,
   clearPage,

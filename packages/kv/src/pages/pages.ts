@@ -6,7 +6,7 @@
  * A replaced page is used again when no version that holds it can be read any more: the group that
  * replaced it is committed, and nobody has pinned an older version.
  */
-import { assert } from "./errors.js";
+import { assert } from "../errors.js";
 import { clearPage, PAGE_BYTES, PAGE_ENTRIES_MAX } from "./page.js";
 import { ValueMemory } from "./value-memory.js";
 

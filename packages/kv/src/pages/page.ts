@@ -15,7 +15,7 @@
 import type { TxId } from "@sealane/wire";
 import { seqno, view } from "@sealane/wire";
 import { getU32, setU32 } from "@sealane/wire/codec";
-import { KEY_BYTES_MAX } from "./limits.js";
+import { KEY_BYTES_MAX } from "../limits.js";
 
 /** A write copies one page on each level, so a page must be small. */
 export const PAGE_BYTES = 4_096;
