@@ -20,8 +20,9 @@ import { statementWrites } from "../src/entry/statement-entry.js";
 import { LaterLinks } from "../src/prove/later-links.js";
 import { makeExportPage, makeRecordedExportPage } from "../src/prove/make-export.js";
 import { draftKeyProof, makeKeyProof } from "../src/prove/make-proof.js";
-import { makeStatePage } from "../src/prove/make-state.js";
+import { makeStatePage, type StateQuestion } from "../src/prove/make-state.js";
 import type { Making, Prover } from "../src/prove/page-maker.js";
+import { hasPrefix } from "../src/prove/page-room.js";
 import type { Draft } from "../src/prove/recoveries.js";
 import {
   createLedger,
@@ -40,8 +41,14 @@ export const trust = { crypto: suiteCrypto(suite), serviceCertificate: servicePe
 /** By map and key. Null removes a key. */
 export type Changes = Record<string, Record<string, string | null>>;
 
+interface Stored {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  readonly seqno: number;
+}
+
 export class MapsState implements StampedState {
-  readonly #maps = new Map<string, { changedAt: number; keys: Map<string, { value: Uint8Array; seqno: number }> }>();
+  readonly #maps = new Map<string, { changedAt: number; keys: Map<string, Stored> }>();
 
   get(map: string, key: Uint8Array) {
     return this.versionOf(map, key)?.value;
@@ -55,10 +62,16 @@ export class MapsState implements StampedState {
   changedAt(map: string) {
     return this.#maps.get(map)?.changedAt ?? 0;
   }
+  entries(map: string, { prefix, gt }: { prefix: Uint8Array; gt?: Uint8Array }) {
+    return [...(this.#maps.get(map)?.keys.values() ?? [])]
+      .filter(({ key }) => hasPrefix(key, prefix) && (gt === undefined || compareBytes(key, gt) > 0))
+      .sort((a, b) => compareBytes(a.key, b.key))
+      .map(({ key, value }) => [key, value] as const);
+  }
   apply(writeSet: WriteSet, at: number) {
     for (const { name, writes, removes } of writeSet) {
       const keys = this.#maps.get(name)?.keys ?? new Map();
-      for (const [key, value] of writes) keys.set(key.join(), { value, seqno: at });
+      for (const [key, value] of writes) keys.set(key.join(), { key, value, seqno: at });
       for (const key of removes) keys.delete(key.join());
       if (keys.size === 0) this.#maps.delete(name);
       else this.#maps.set(name, { changedAt: at, keys });
@@ -81,6 +94,8 @@ export class StampedLedger {
   view = 2;
   /** Entries before this one are archived. */
   firstHeld = 1;
+  /** Without it, a state reads every entry. */
+  listMap: StateQuestion["listMap"] = (map, range) => this.state.entries(map, range);
   /** Changes what the primary records, as a dishonest one can. */
   lie: (claim: Claim) => Claim = (claim) => claim;
 
@@ -220,7 +235,8 @@ export class StampedLedger {
   eachStatePage(map: string, at: number, prefix = "", links = new LaterLinks()): Generator<string> {
     this.now = Math.max(this.now, at + 1);
     if ((lastTime(this.state) ?? 0) <= at) this.append([]);
-    const question = { map, prefix: utf8(prefix), at, state: this.state, recoveries: this.recoveries ?? [] };
+    const { state, listMap } = this;
+    const question = { map, prefix: utf8(prefix), at, state, listMap, recoveries: this.recoveries ?? [] };
     return this.#follow((cursor) => makeStatePage(this.prover, { ...question, cursor, linksFor: () => links }));
   }
 

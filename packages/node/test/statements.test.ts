@@ -170,6 +170,19 @@ describe("pages", () => {
   });
 });
 
+it("a state skips the entries of other keys", () => {
+  const service = office();
+  service.write("notes", { a: "1", b: "1" });
+  // A scan of all these entries would take two pages.
+  for (let count = 0; count < 5; count++) service.write("notes", { z: "x".repeat(900_000) });
+  service.write("other", { z: "x".repeat(900_000) });
+  const { time } = service.write("other", { z: "" });
+  service.write("notes", { a: "2", b: null });
+  const pages = service.pages(`/notes/changes?${STATE}${time}&prefix=a`);
+  expect(pages).toHaveLength(1);
+  expect(valuesIn(pages)).toEqual({ a: "1" });
+});
+
 describe("an application", () => {
   const notes = map("notes", { key: utf8Text, value: utf8Text });
   const forged = `statement\t${"0".repeat(64)}`;

@@ -134,6 +134,15 @@ export function trailBefore(entry: Written, map: string, key: Uint8Array): numbe
 }
 
 /**
+ * @returns The seqnos that the links of an entry's buckets name.
+ * @throws {LedgerError} `bad-map`.
+ */
+export function bucketLinks({ seqno, writeSet }: Written): number[] {
+  const buckets = writesOf(writeSet, REMOVED_TABLE)?.filter(([key]) => key[0] === 0) ?? [];
+  return buckets.map(([, link]) => new Numbers(link).link(seqno));
+}
+
+/**
  * The key of a bucket. It begins with a zero, so it is not the name of a map. The hash is FNV-1a. A
  * writer can fill one bucket on purpose, but could as well change the key itself that often.
  */

@@ -6,6 +6,7 @@
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import { keyText } from "../entry/key-text.js";
 import { readStamp } from "../entry/stamp.js";
+import type { StateSurvey } from "./state-survey.js";
 
 /** About this much memory holds the links of one state. Then the scan is repeated for the rest. */
 const LINKS_BYTES_MAX = 16 * 1_048_576;
@@ -13,6 +14,8 @@ const LINKS_BYTES_MAX = 16 * 1_048_576;
 const LINK_BYTES = 56;
 
 export class LaterLinks {
+  /** @internal The pages of a state hand it on together with the links. */
+  survey: StateSurvey | undefined;
   readonly #bytesMax: number;
   /** By key. Invariant: it has each link from `#low` to before `#high` in the scanned entries. */
   #links = new Map<string, number>();
@@ -56,7 +59,7 @@ export class LaterLinks {
     return this.#links.size === 0 ? undefined : this.#links.get(keyText(key));
   }
 
-  /** Takes the entry `next`. */
+  /** Takes the entry `next`, or a later one if those before it have no wanted link. */
   add(entry: DecodedEntry, map: string, isWanted: (key: Uint8Array) => boolean): void {
     this.#next = entry.seqno + 1;
     if (!entry.writeSet.some(({ name }) => name === map)) return;

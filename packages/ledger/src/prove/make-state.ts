@@ -1,7 +1,8 @@
 /**
  * Makes one page of the values that the keys of a map had at a time (docs/spec/proofs.md §5.7). It
  * scans the entries up to that time in order, and shows the writes that no other one has replaced
- * by then. Any node can make the next page.
+ * by then. It skips entries once a survey has found those that it needs. Any node can make the next
+ * page.
  */
 import { STATE_FORMAT, stateDigestBytes } from "@sealane/verify/parts";
 import { fromHex, hex, type TxId } from "@sealane/wire";
@@ -16,8 +17,13 @@ import { type Making, notHeld, PageMaker, type Prover } from "./page-maker.js";
 import { hasPrefix, PageRoom } from "./page-room.js";
 import { firstFrom, spannedBy } from "./period.js";
 import { type Draft, endOf, seqnosOf } from "./recoveries.js";
+import { StateSurvey, type SurveyQuestion } from "./state-survey.js";
 
 const ID_BYTES = 8;
+/** A page scans a gap of up to this many entries. That is faster than reading signatures for it. */
+const SCANNED_GAP_MAX = 64;
+/** To skip a gap takes about as long as a scan of this many entries, for each level of the tree. */
+const LEVEL_COST = 4;
 
 export interface StateQuestion {
   readonly map: string;
@@ -31,6 +37,11 @@ export interface StateQuestion {
    * `at`. Otherwise a later write could replace a value that an earlier page has shown.
    */
   readonly state: StampedState;
+  /**
+   * Lists the keys of `state`. Without it, the pages read every entry up to `at`. With it, the
+   * maker also asks for entry 0 between two parts of a long list. Answer that with undefined.
+   */
+  readonly listMap?: SurveyQuestion["listMap"];
   /** The first transaction of each recovery, ascending. */
   readonly recoveries: readonly TxId[];
   /** Returns what earlier pages of the state with this id have left, or else new links. */
@@ -99,12 +110,22 @@ function progressIn(parts: readonly string[]): Progress {
 }
 
 /** Moves `progress` on. @returns Whether the state has ended. */
-function* fill({ suite }: Prover, page: PageMaker, question: StateQuestion, progress: Progress): Making<boolean> {
-  const { map, state } = question;
+function* fill(prover: Prover, page: PageMaker, question: StateQuestion, progress: Progress): Making<boolean> {
+  const { suite, committed } = prover;
+  const { map, prefix, state, listMap } = question;
   const links = question.linksFor(progress.id);
+  links.survey ??=
+    listMap && new StateSurvey({ map, prefix, state, listMap, end: progress.end, committed: committed.seqno });
+  const { survey } = links;
   const room = new PageRoom();
   const last = Math.min(progress.end - 1, lastChangeOf(state, map));
   for (; progress.at <= last; progress.at += 1, progress.index = 0) {
+    const needed = survey?.nextFrom(progress.at) ?? progress.at;
+    if (needed > last) break;
+    if (needed - progress.at > SCANNED_GAP_MAX) {
+      room.countWork(LEVEL_COST * Math.log2(needed - progress.at));
+      progress.at = needed;
+    }
     if (room.isFull) return false;
     const entry = (yield { type: "entry", at: progress.at, ahead: true }) ?? notHeld(progress.at);
     page.handleEntry(entry);
@@ -114,6 +135,7 @@ function* fill({ suite }: Prover, page: PageMaker, question: StateQuestion, prog
     const live = yield* liveIn(changes, question, progress, links, room);
     if (live === undefined) return false;
     room.countScanned(entry);
+    if (survey !== undefined && live.length === 0) yield* survey.handleWaste(entry, room);
     if (stamped === undefined) progress.older += live.length;
     if (stamped === undefined || live.length === 0) continue;
 
@@ -165,11 +187,14 @@ function* liveIn(
   if (doubtful.length === 0) return live;
   links.aimAt(at, end);
   for (const { index, key, head } of doubtful) {
-    while (links.next <= head && links.linkOf(key) === undefined) {
+    while (links.linkOf(key) === undefined) {
+      const next = links.survey?.nextFrom(links.next) ?? links.next;
+      if (next > head) break;
       if (room.isFull) return undefined;
-      const later = (yield { type: "entry", at: links.next, ahead: true }) ?? notHeld(links.next);
+      const later = (yield { type: "entry", at: next, ahead: true }) ?? notHeld(next);
       room.countScanned(later);
       links.add(later, map, (each) => hasPrefix(each, prefix));
+      if (links.survey !== undefined) yield* links.survey.handleWaste(later, room);
     }
     if (links.linkOf(key) === at) live.push(index);
   }

@@ -61,6 +61,8 @@ export interface WantedEntry {
   readonly at: number;
   /** The following entries will be wanted too. */
   readonly ahead?: true;
+  /** The entries down to this earlier one will be wanted too. */
+  readonly towards?: number;
 }
 
 /** Answer with the decrypted entry, which must be committed, or undefined if it cannot be read. */

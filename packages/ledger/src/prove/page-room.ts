@@ -24,6 +24,15 @@ export class PageRoom {
     return !this.hasBytes || this.#scannedEntries >= SCANNED_ENTRIES_MAX || this.#scannedBytes >= SCANNED_BYTES_MAX;
   }
 
+  get entriesLeft(): number {
+    return SCANNED_ENTRIES_MAX - this.#scannedEntries;
+  }
+
+  /** Counts other work that takes as long as a scan of this many entries. */
+  countWork(entries: number): void {
+    this.#scannedEntries += entries;
+  }
+
   countScanned({ bytes }: DecodedEntry): void {
     this.#scannedEntries += 1;
     this.#scannedBytes += bytes.length;

@@ -65,6 +65,8 @@ test("a state has the values of its time, and each true statement passes the aud
           firstStamp = ledger.append([]).entries.length;
         }
         if (recovers === 5) ledger.recover();
+        // A scan of this entry is enough waste for a whole survey.
+        if (index === 1 && pick % 2 === 0) ledger.write({ n: { long: "x".repeat(70_000) } });
         ledger.write({ [map]: changes });
       }
       const from = 1_000 + steps.slice(0, older + 1).reduce((sum, { ms }) => sum + ms, 0);
@@ -101,6 +103,7 @@ test("the pages of a state stay true while keys are replaced, removed and made a
 
 test("empty pages carry a state over a long scan for links", async () => {
   const ledger = new StampedLedger().write({ m: { a: "1", b: "1" } }).tick();
+  ledger.listMap = undefined;
   for (const value of "xyz") ledger.write({ n: { k: value.repeat(2_100_000) } });
   const pages = ledger.write({ m: { a: null } }).statePages("m", 1_000);
   expect(pages.map((page) => JSON.parse(page).transactions.length)).toEqual([0, 1]);

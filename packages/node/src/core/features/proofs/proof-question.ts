@@ -180,7 +180,7 @@ function planRecordedExport(asking: Asking, { map, prefix }: MapHistory, query: 
 }
 
 function planState(asking: Asking, { map, prefix }: MapHistory, query: Query): RecordingPlan {
-  const { parts, past, keptLinks, nowMs } = asking;
+  const { parts, keptLinks, nowMs } = asking;
   const moment = momentIn(query);
   if (moment === undefined || "txId" in moment)
     throw malformed('A state needs a time in the parameter "at", such as 2026-03-01T12:00:00Z.');
@@ -188,7 +188,8 @@ function planState(asking: Asking, { map, prefix }: MapHistory, query: Query): R
   if (period !== undefined) throw malformed(`The parameter "${period}" does not go with "at". Leave it out.`);
   if (query.record === "false") throw malformed('A state is always recorded. Leave out the parameter "record".');
   requireNearlyPassed(asking, moment);
-  const question = { map, prefix, at: moment.time, cursor: query.cursor, state: past.state };
+  const state = parts.log.store.read("committed");
+  const question = { map, prefix, at: moment.time, cursor: query.cursor, state, listMap: state.entries.bind(state) };
 
   function* begin(prover: Prover): Search<string | Draft> {
     const taken: { id?: string; links?: LaterLinks } = {};
@@ -197,7 +198,7 @@ function planState(asking: Asking, { map, prefix }: MapHistory, query: Query): R
       makeStatePage(prover, { ...question, recoveries: recoveriesOf(parts), linksFor }),
     );
     const { id = "", links } = taken;
-    if (typeof page === "string" && links?.hasScanned === true && !keptLinks.keep(id, links, nowMs))
+    if (typeof page === "string" && links !== undefined && !keptLinks.keep(id, links, nowMs) && links.hasScanned)
       throw overloaded("This node makes too many states at once.");
     return page;
   }
