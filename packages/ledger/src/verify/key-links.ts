@@ -1,61 +1,46 @@
 /**
  * Follows which entry has written each key, and checks the links of keys and buckets against that
- * (docs/spec/proofs.md §1). It keeps each live key, without its value.
+ * (docs/spec/proofs.md §1). It checks only the keys that its `KeyVersions` has room for.
  */
 import { equalBytes } from "@sealane/wire";
 import type { DecodedEntry } from "../entry/decode-entry.js";
-import { keyText } from "../entry/key-text.js";
 import { writesOf } from "../entry/order.js";
 import { bucketOf, isProvable, putLink, REMOVED_TABLE, type Stamped } from "../entry/stamp.js";
 import { LedgerError } from "../errors.js";
+import { type KeyVersions, REMOVED } from "./key-versions.js";
 
 const BUCKETS = 65_536;
-/** A ledger without its beginning must tell a removed key from one that it has not met. */
-const REMOVED = 0;
 
 export class KeyLinks {
   readonly #first: number;
-  /** By map and key. Invariant: the keys of a map ascend by seqno, and then by their bytes. */
-  readonly #written = new Map<string, Map<string, number>>();
+  readonly #versions: KeyVersions;
   readonly #buckets = new Float64Array(BUCKETS);
 
   /** @param first - The first entry. Links to earlier ones cannot be checked. */
-  constructor(first: number) {
+  constructor(first: number, versions: KeyVersions) {
     this.#first = first;
-  }
-
-  /** The live keys as `keyText` has them, with their seqnos. Only a whole ledger gives all. */
-  keysOf(map: string): ReadonlyMap<string, number> {
-    return this.#written.get(map) ?? new Map();
+    this.#versions = versions;
   }
 
   /** @throws {LedgerError} `bad-evidence`. */
   add(entry: DecodedEntry, stamped: Stamped | undefined): void {
     if (stamped !== undefined) {
-      this.#checkKeys(stamped);
+      this.#followKeys(entry.seqno, stamped);
       this.#followBuckets(entry);
+      return;
     }
     for (const { name, writes, removes } of entry.writeSet) {
       if (!isProvable(name)) continue;
-      const keys = this.#written.get(name) ?? new Map<string, number>();
-      for (const key of removes)
-        if (this.#first === 1) keys.delete(keyText(key));
-        else keys.set(keyText(key), REMOVED);
-      for (const [key] of writes) {
-        const text = keyText(key);
-        keys.delete(text);
-        keys.set(text, entry.seqno);
-      }
-      if (keys.size === 0) this.#written.delete(name);
-      else this.#written.set(name, keys);
+      for (const key of removes) this.#versions.replace(name, key, REMOVED);
+      for (const [key] of writes) this.#versions.replace(name, key, entry.seqno);
     }
   }
 
-  #checkKeys({ maps }: Stamped): void {
+  #followKeys(seqno: number, { maps }: Stamped): void {
     for (const { name, changes } of maps) {
-      const keys = this.#written.get(name);
-      for (const { key, previous } of changes) {
-        const written = keys?.get(keyText(key));
+      for (const { key, value, previous } of changes) {
+        const written = this.#versions.replace(name, key, value === undefined ? REMOVED : seqno);
+        if (written === "other-part") continue;
         if (written === undefined && previous < this.#first && this.#first > 1) continue;
         const expected = written || (this.#buckets[indexOf(bucketOf(name, key))] ?? 0);
         if (previous !== expected)

@@ -1,6 +1,7 @@
 /**
  * Compares statements with the entries that they are about (docs/spec/proofs.md §6). It gets all
  * statements first. Then it follows the entries, and judges each statement where its time ends.
+ * A state with too many keys stays unfinished, and a further audit continues it.
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { type Claim, membersIn, stateDigestBytes } from "@sealane/verify/parts";
@@ -11,12 +12,24 @@ import { writesOf } from "../entry/order.js";
 import { FORMER_SERVICES_TABLE } from "../entry/service-tables.js";
 import type { Stamped } from "../entry/stamp.js";
 import { DIGEST_BYTES } from "../limits.js";
-import type { KeyLinks } from "./key-links.js";
+import { LiveKeys } from "./live-keys.js";
 
 export interface Recorded {
   readonly seqno: number;
   readonly claim: Claim;
+  /** What earlier audits have found for a state. */
+  readonly tally?: Tally;
 }
+
+/** The values of a state that are from the entries before `end`. */
+interface Tally {
+  readonly end: number;
+  readonly keys: number;
+  readonly older: number;
+  readonly digest: Uint8Array;
+}
+
+const NO_VALUES: Tally = { end: 1, keys: 0, older: 0, digest: new Uint8Array(DIGEST_BYTES) };
 
 /** What the statements ask about one map. The keys are as `keyText` has them. */
 interface Watch {
@@ -42,7 +55,7 @@ interface Recovery {
 
 export class StatementAudit {
   readonly #suite: CryptoSuite;
-  readonly #links: KeyLinks;
+  readonly #live: LiveKeys;
   readonly #first: number;
   readonly #watches = new Map<string, Watch>();
   /** The next step is the last. */
@@ -55,17 +68,24 @@ export class StatementAudit {
   unchecked = 0;
   /** The first statement that has turned out false, and why. */
   failure: { readonly seqno: number; readonly message: string } | undefined;
+  readonly unfinished: Recorded[] = [];
 
-  /** @param links - Must get each entry after this audit has. @param first - The first entry. */
-  constructor(suite: CryptoSuite, statements: readonly Recorded[], links: KeyLinks, first: number) {
+  /** @param first - The first entry. @param bytesMax - The memory for the keys of states. */
+  constructor(suite: CryptoSuite, statements: readonly Recorded[], first: number, bytesMax: number) {
     this.#suite = suite;
-    this.#links = links;
+    this.#live = new LiveKeys(bytesMax);
     this.#first = first;
     for (const statement of statements) this.#plan(statement);
     for (const steps of [this.#byTime, this.#bySeqno]) steps.reverse().sort((a, b) => b.at - a.at);
   }
 
-  add({ seqno, writeSet }: DecodedEntry, stamped: Stamped | undefined): void {
+  /** Whether it needs no further entry. */
+  get isOver(): boolean {
+    return this.#byTime.length + this.#bySeqno.length === 0;
+  }
+
+  add(entry: DecodedEntry, stamped: Stamped | undefined): void {
+    const { seqno, writeSet } = entry;
     const time = stamped?.time;
     if (time !== undefined) this.#firstStamp ??= { seqno, time };
     while ((this.#bySeqno.at(-1)?.at ?? Number.POSITIVE_INFINITY) <= seqno) this.#bySeqno.pop()?.run();
@@ -75,6 +95,7 @@ export class StatementAudit {
     while ((this.#byTime.at(-1)?.at ?? Number.POSITIVE_INFINITY) <= (time ?? -1)) this.#byTime.pop()?.run();
     this.#time = time;
 
+    this.#live.add(entry);
     for (const { name, writes, removes } of writeSet) {
       const watch = this.#watches.get(name);
       if (watch === undefined) continue;
@@ -89,7 +110,7 @@ export class StatementAudit {
     }
   }
 
-  #plan({ seqno, claim }: Recorded): void {
+  #plan({ seqno, claim, tally = NO_VALUES }: Recorded): void {
     const watch = this.#watches.get(claim.map) ?? { changedAt: new Map(), counts: new Map(), prefixLengths: new Set() };
     this.#watches.set(claim.map, watch);
     const judging = (untruth: () => string | undefined) => (): void => {
@@ -102,9 +123,10 @@ export class StatementAudit {
       const run = judging(() => this.#judgeKey(claim, watch));
       if (claim.at !== undefined) this.#bySeqno.push({ at: claim.at.seqno + 1, run });
       else this.#byTime.push({ at: claim.until ?? 0, run });
-    } else if (claim.type === "state")
-      this.#byTime.push({ at: claim.until, run: judging(() => this.#judgeState(claim)) });
-    else {
+    } else if (claim.type === "state") {
+      if (this.#first === 1) this.#live.watch(claim.map, claim.prefix, tally.end);
+      this.#byTime.push({ at: claim.until, run: judging(() => this.#judgeState(seqno, claim, tally)) });
+    } else {
       const prefix = keyText(claim.prefix);
       watch.counts.set(prefix, 0);
       watch.prefixLengths.add(prefix.length);
@@ -132,21 +154,25 @@ export class StatementAudit {
     return isBeforeStamps && !isPartial && !claim.hasOlder ? "it leaves out entries that have no time" : undefined;
   }
 
-  #judgeState(claim: Extract<Claim, { type: "state" }>): string | undefined {
+  #judgeState(at: number, claim: Extract<Claim, { type: "state" }>, tally: Tally): string | undefined {
     if (this.#first > 1) {
       this.unchecked += 1;
       return undefined;
     }
     const prefix = keyText(claim.prefix);
-    let [keys, older] = [0, 0];
-    let digest: Uint8Array = new Uint8Array(DIGEST_BYTES);
-    for (const [text, seqno] of this.#links.keysOf(claim.map)) {
-      if (!text.startsWith(prefix)) continue;
+    let { keys, older, digest } = tally;
+    for (const [text, seqno] of this.#live.keysOf(claim.map)) {
+      if (seqno < tally.end || !text.startsWith(prefix)) continue;
       if (seqno < (this.#firstStamp?.seqno ?? 0)) older += 1;
       else {
         keys += 1;
         digest = this.#suite.sha256(stateDigestBytes(digest, seqno, keyBytes(text)));
       }
+    }
+    if (Number.isFinite(this.#live.end)) {
+      const end = Math.max(tally.end, this.#live.end);
+      this.unfinished.push({ seqno: at, claim, tally: { end, keys, older, digest } });
+      return undefined;
     }
     if (keys !== claim.keys) return `it counts ${claim.keys} keys, and the ledger has ${keys}`;
     if (older !== claim.older) return `it counts ${claim.older} keys without a stamp, and the ledger has ${older}`;

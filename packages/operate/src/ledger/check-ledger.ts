@@ -36,7 +36,7 @@ export interface CheckLedgerOptions {
   readonly serviceCertificate?: string | undefined;
   /**
    * With them, the check also covers what is encrypted, the links of keys, recorded statements, and
-   * the dates of AMD's certificates. That takes about 100 bytes of memory for each live key.
+   * the dates of AMD's certificates. That takes up to 256 MiB of memory for the live keys.
    */
   readonly secrets?: LedgerSecrets | undefined;
   /** The ledger must contain the history of each receipt. `findings` has the result for each. */
