@@ -3,6 +3,7 @@ export { type Codec, json, rawBytes, u64, utf8Text } from "./codecs.js";
 export * from "./deprecated/exports.js";
 export { KvError, type KvErrorCode } from "./errors.js";
 export { formOf } from "./forms.js";
+export type { CommittedEntry, Installation } from "./installation.js";
 export { canonicalExactJson } from "./json.js";
 export {
   JSON_DEPTH_MAX,
@@ -16,12 +17,5 @@ export { type Index, type IndexedMap, type MapHandle, map } from "./map-handle.j
 export { integer, tuple } from "./ordered-codecs.js";
 export type { Bound, KeyPrefix, Range } from "./range.js";
 export { Reader, type StateName, type StateReader, TypedReader } from "./reader.js";
-export {
-  type CommittedEntries,
-  type CommittedEntry,
-  type CommittedMap,
-  type Installation,
-  type KeptState,
-  Store,
-} from "./store.js";
+export { type CommittedEntries, type CommittedMap, type KeptState, Store } from "./store.js";
 export { isPublicMap, Transaction, TypedMap } from "./transaction.js";

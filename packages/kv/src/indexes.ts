@@ -12,9 +12,12 @@
  */
 import { equalBytes, type MapWrites } from "@sealane/wire";
 import { checkKey } from "./check.js";
+import { type Codec, rawBytes } from "./codecs.js";
 import { KvError } from "./errors.js";
+import { formOf } from "./forms.js";
 import type { IndexedMap } from "./map-handle.js";
 import { tuple } from "./ordered-codecs.js";
+import { isSelfContained } from "./paged/self-contained.js";
 
 /** No other map can have a line break in its name. */
 const SEPARATOR = "\n";
@@ -54,6 +57,21 @@ export class Indexes {
   /** Whether the store keeps indexes of this map. */
   has(map: string): boolean {
     return this.#maps.has(map);
+  }
+
+  /** For each map, a text that changes when the code of its indexes does. */
+  get definitions(): { readonly map: string; readonly definition: string }[] {
+    return Array.from(this.#maps, ([map, { definition }]) => ({ map, definition }));
+  }
+
+  /** Whether the definition of a map's indexes has all code that decides the place of an entry. */
+  isDefinitionWhole(map: string): boolean {
+    return this.#maps.get(map)?.isDefinitionWhole === true;
+  }
+
+  /** The key of the entry that a key of an index, or of its list of failures, stands for. */
+  entryKeyIn(index: string, place: Uint8Array): Uint8Array {
+    return index.startsWith(SEPARATOR) ? place : tuple(rawBytes, rawBytes).decode(place)[1];
   }
 
   /** The name of the map that holds an index. @throws {KvError} `no-index` */
@@ -148,6 +166,11 @@ export function isIndex(name: string): boolean {
   return name.includes(SEPARATOR);
 }
 
+/** The map from which an index is derived. Undefined for any other map. */
+export function ownerOfIndex(name: string): string | undefined {
+  return isIndex(name) ? name.split(SEPARATOR).find((part) => part !== "") : undefined;
+}
+
 class IndexesOfMap {
   readonly names: readonly string[];
   readonly #handle: IndexedMap;
@@ -170,6 +193,19 @@ class IndexesOfMap {
     });
   }
 
+  get definition(): string {
+    const { key, value, indexes = {} } = this.#handle;
+    const own = Object.entries(indexes).map(([name, index]) => [name, textOf(index.key), String(index.of)]);
+    return JSON.stringify([textOf(key), textOf(value), own]);
+  }
+
+  get isDefinitionWhole(): boolean {
+    const { key, value, indexes = {} } = this.#handle;
+    const own = Object.values(indexes);
+    const codecs = [key, value, ...own.map((index) => index.key)];
+    return codecs.every((codec) => isBuiltIn(formOf(codec))) && own.every(({ of }) => isSelfContained(String(of)));
+  }
+
   /** The places of an entry in the indexes. Undefined where it has none. */
   placesOf(id: Uint8Array, bytes: Uint8Array | undefined): readonly Place[] {
     if (bytes === undefined) return [];
@@ -183,6 +219,14 @@ class IndexesOfMap {
     const place = this.placesOf(id, bytes)[this.names.indexOf(name)];
     return isMisfit(place) ? place.error : undefined;
   }
+}
+
+function isBuiltIn(form: unknown): boolean {
+  return Array.isArray(form) ? form.every(isBuiltIn) : form !== undefined && form !== null;
+}
+
+function textOf(codec: Codec<unknown>): unknown {
+  return formOf(codec) ?? [String(codec.encode), String(codec.decode)];
 }
 
 function attempt<T>(run: () => T): T | Misfit {

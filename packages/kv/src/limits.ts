@@ -25,7 +25,7 @@ export const TRANSACTION_CHANGES_MAX = 262_144;
 export const TRANSACTION_MAPS_MAX = 1_024;
 
 /** Keys in one map. A snapshot cannot hold more. Only transactions of this node are checked. */
-export const MAP_KEYS_MAX = 16_777_216;
+export const MAP_KEYS_MAX: number = 2 ** 31;
 
 /**
  * How deep arrays and objects may nest in a JSON value. Deeper ones could overflow the stack.

@@ -6,9 +6,10 @@ import { type Indexes, isIndex } from "./indexes.js";
 import { compareKeys } from "./key-id.js";
 import type { MapHandle } from "./map-handle.js";
 import { tuple } from "./ordered-codecs.js";
+import type { PageRef } from "./pages/page-file.js";
 import { EMPTY } from "./pages/pages.js";
-import { type Bound, boundsOf, type KeyPrefix, lastWith, next, type Range } from "./range.js";
 import type { EntryAddress, Tree } from "./pages/tree.js";
+import { type Bound, boundsOf, type KeyPrefix, lastWith, next, type Range } from "./range.js";
 
 /** "latest" has everything that was applied, "committed" only what is committed. */
 export type StateName = "latest" | "committed";
@@ -148,7 +149,7 @@ function encodePrefix<K>(codec: Codec<K>, prefix: KeyPrefix<K>): Uint8Array {
 /** One version of a map. */
 export interface MapVersion {
   /** Its tree. */
-  readonly root: number;
+  readonly root: PageRef;
   /** The number of keys. */
   readonly size: number;
   /** The bytes of the keys and values, with what a snapshot adds to each. */
@@ -168,7 +169,7 @@ export class StoreReader extends Reader implements StateReader {
   override readonly indexes: Indexes;
   readonly #tree: Tree;
   readonly #maps: ReadonlyMap<string, MapVersion>;
-  /** Counts the changes of the store. Places are valid only between two changes. */
+  /** Counts the changes of the store and of its cache. Places are valid only between two. */
   readonly #changeCount: () => number;
 
   constructor(tree: Tree, maps: ReadonlyMap<string, MapVersion>, indexes: Indexes, changeCount: () => number) {
@@ -218,9 +219,9 @@ export class StoreReader extends Reader implements StateReader {
     const { reverse = false, limit = Number.POSITIVE_INFINITY } = range;
     let { from, before } = boundsOf(range);
     for (let left = limit; left > 0; ) {
-      const changes = this.#changeCount();
       const root = this.#rootOf(map);
       const run = reverse ? this.#tree.runBefore(root, before) : this.#tree.runFrom(root, from);
+      const changes = this.#changeCount();
       let last: Uint8Array | undefined;
       for (let index = 0; index < run.count && left > 0 && this.#changeCount() === changes; index++, left--) {
         const place = run.first + (reverse ? run.count - 1 - index : index);
@@ -240,7 +241,7 @@ export class StoreReader extends Reader implements StateReader {
     return this.#tree.find(this.#rootOf(map), key);
   }
 
-  #rootOf(map: string): number {
+  #rootOf(map: string): PageRef {
     return this.#maps.get(map)?.root ?? EMPTY;
   }
 }

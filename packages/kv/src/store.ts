@@ -2,26 +2,26 @@
  * The state that results from the entries of the ledger. Entries are applied in order. `rollback`
  * undoes entries that are not committed, and `compact` commits them.
  *
- * The store does no I/O. It does not merge transactions: a transaction fails if another entry was
- * applied after it began. So transactions run one after another.
+ * The store does no I/O. A node gives it functions that read and write a page file, and any other
+ * store keeps all pages in memory. It does not merge transactions: a transaction fails if another
+ * entry was applied after it began. So transactions run one after another.
  */
 import { seqno as brandSeqno, type MapWrites, type Seqno, type TxId, type View, type WriteSet } from "@sealane/wire";
-import { checkKey, checkMapName, checkValue, checkWriteSet } from "./check.js";
+import { checkWriteSet } from "./check.js";
 import { Copies } from "./copies.js";
 import { copiedMaps, type IterableMap, installMaps, type WholeMap } from "./deprecated/whole-maps.js";
-import { KvError } from "./errors.js";
+import { assert, KvError } from "./errors.js";
 import { Indexes, isIndex, leftOutName } from "./indexes.js";
+import { type CommittedEntry, type Installation, installation, type ViewAt } from "./installation.js";
 import type { IndexedMap } from "./map-handle.js";
-import { EMPTY, type PageChanges, Pages } from "./pages/pages.js";
+import { Maps, setVersion } from "./maps.js";
+import type { Checkpoint } from "./paged/checkpoint.js";
+import { PagedState } from "./paged/paged-state.js";
+import type { PageFile } from "./pages/page-file.js";
+import { type PageChanges, Pages } from "./pages/pages.js";
+import type { EntryAddress } from "./pages/tree.js";
 import { type MapVersion, type StateName, type StateReader, StoreReader } from "./reader.js";
 import { Transaction } from "./transaction.js";
-import { type EntryAddress, Tree } from "./pages/tree.js";
-
-/** What a snapshot adds to a key and its value: two lengths, a seqno, and padding. */
-const KEY_OVERHEAD_BYTES = 32;
-const NO_KEYS: MapVersion = { root: EMPTY, size: 0, bytes: 0, changedAt: 0 };
-
-type ViewAt = (seqno: Seqno) => View;
 
 /** One or more entries that are committed or undone together, and what they changed. */
 interface Group {
@@ -35,13 +35,10 @@ interface Group {
 }
 
 export class Store {
-  readonly #indexes: Indexes;
+  /** @internal Undefined without a page file. */
+  readonly paged: PagedState | undefined;
+  readonly #maps: Maps;
   readonly #copies = new Copies();
-  readonly #pages = new Pages();
-  readonly #tree = new Tree(this.#pages);
-  /** Maps without keys are not in these. */
-  readonly #latest = new Map<string, MapVersion>();
-  readonly #committed = new Map<string, MapVersion>();
   /** In order: the entries after `#committedSeqno`, up to `#lastSeqno`. */
   readonly #uncommitted: Group[] = [];
   #lastSeqno = brandSeqno(0);
@@ -53,11 +50,17 @@ export class Store {
   readonly #readers: Readonly<Record<StateName, StoreReader>>;
 
   /** @param indexedMaps - The maps whose indexes this store keeps. */
-  constructor(indexedMaps: readonly IndexedMap[] = []) {
-    this.#indexes = new Indexes(indexedMaps);
+  constructor(indexedMaps?: readonly IndexedMap[]);
+  /** @internal Keeps only a cache of its pages in memory. */
+  constructor(indexedMaps: readonly IndexedMap[] | undefined, file: PageFile | undefined, from?: Checkpoint);
+  constructor(indexedMaps: readonly IndexedMap[] = [], file?: PageFile, from?: Checkpoint) {
+    this.#maps = new Maps(new Pages(file, from?.slots), new Indexes(indexedMaps));
+    const { pages, tree, indexes, latest, committed } = this.#maps;
     const reader = (maps: ReadonlyMap<string, MapVersion>) =>
-      new StoreReader(this.#tree, maps, this.#indexes, () => this.#moves);
-    this.#readers = { latest: reader(this.#latest), committed: reader(this.#committed) };
+      new StoreReader(tree, maps, indexes, () => this.#moves + pages.cache.evictions);
+    this.#readers = { latest: reader(latest), committed: reader(committed) };
+    this.paged = file && new PagedState(this.#maps, file, from);
+    if (from !== undefined) this.#beginAt(from.seqno);
   }
 
   /** The seqno of the last applied entry, or 0. */
@@ -73,7 +76,7 @@ export class Store {
   /** About how long a snapshot of the latest state would be. This takes time for each map. */
   get latestBytes(): number {
     let bytes = 0;
-    for (const [name, map] of this.#latest) if (!isIndex(name)) bytes += map.bytes;
+    for (const [name, map] of this.#maps.latest) if (!isIndex(name)) bytes += map.bytes;
     return bytes;
   }
 
@@ -82,7 +85,7 @@ export class Store {
    * takes time for each page of 4 KiB.
    */
   get allocatedBytes(): number {
-    return this.#pages.allocatedBytes;
+    return this.#maps.pages.cache.allocatedBytes;
   }
 
   /**
@@ -111,11 +114,11 @@ export class Store {
    * @returns undefined if there are none. `error` is that of the first.
    */
   leftOut(map: string): { readonly count: number; readonly error: unknown } | undefined {
-    const count = this.#committed.get(leftOutName(map))?.size;
+    const count = this.#maps.committed.get(leftOutName(map))?.size;
     if (count === undefined) return undefined;
     const state = this.#readers.committed;
     const [[key] = []] = state.entries(leftOutName(map), { limit: 1 });
-    return { count, error: key && this.#indexes.errorOf(map, key, state.get(map, key)) };
+    return { count, error: key && this.#maps.indexes.errorOf(map, key, state.get(map, key)) };
   }
 
   /**
@@ -134,7 +137,7 @@ export class Store {
     checkWriteSet(writeSet);
     const group = this.#groupFor(txId.seqno);
     for (const changes of writeSet) {
-      for (const index of this.#indexChanges(changes)) this.#applyToMap(group, index, txId);
+      for (const index of this.#maps.indexChanges(changes)) this.#applyToMap(group, index, txId);
       this.#applyToMap(group, changes, txId);
     }
     group.last = txId.seqno;
@@ -163,8 +166,8 @@ export class Store {
     }
     if (to === this.#lastSeqno) return;
     for (const { pages, maps } of this.#uncommitted.splice(this.#groupsUpTo(to)).reverse()) {
-      for (const [name, { before }] of maps) set(this.#latest, name, before);
-      this.#pages.undo(pages);
+      for (const [name, { before }] of maps) setVersion(this.#maps.latest, name, before);
+      this.#maps.pages.undo(pages);
     }
     this.#lastSeqno = to;
     this.#changes += 1;
@@ -182,8 +185,8 @@ export class Store {
     }
     if (upTo <= this.#committedSeqno) return;
     for (const { pages, maps } of this.#uncommitted.splice(0, this.#groupsUpTo(upTo))) {
-      for (const [name, { after }] of maps) set(this.#committed, name, after);
-      this.#pages.commit(pages);
+      for (const [name, { after }] of maps) setVersion(this.#maps.committed, name, after);
+      this.#maps.pages.commit(pages);
     }
     this.#committedSeqno = upTo;
     this.#moves += 1;
@@ -191,22 +194,23 @@ export class Store {
 
   /**
    * Keeps the committed state as it is now, while entries are applied, undone and committed. So a
-   * snapshot can be written in small steps. This takes time only for each map. Until `release`, the
-   * store needs memory for what changes meanwhile.
+   * snapshot can be written in small steps. This copies no page. Until `release`, the store needs
+   * memory for what changes meanwhile.
    */
   keepCommitted(): KeptState {
-    this.#pages.pin(this.#committedSeqno);
+    assert(this.paged === undefined, "a store with a page file is copied, not kept");
+    const pin = this.#maps.pages.slots.pin();
     let isKept = true;
     return {
-      maps: [...this.#committed]
+      maps: [...this.#maps.committed]
         .filter(([name]) => !isIndex(name))
         .map(([name, { root, size, changedAt }]) => ({
           name,
           changedAt,
-          entries: { length: size, keys: () => this.#tree.places(root), at: (place) => this.#entryAt(place) },
+          entries: { length: size, keys: () => this.#maps.tree.places(root), at: (place) => this.#entryAt(place) },
         })),
       release: () => {
-        if (isKept) this.#pages.unpin();
+        if (isKept) this.#maps.pages.unpin(pin);
         isKept = false;
       },
     };
@@ -241,97 +245,35 @@ export class Store {
   #install(at: TxId, viewAt: ViewAt): Installation {
     if (this.#lastSeqno !== 0)
       throw new KvError("bad-seqno", `a snapshot needs an empty store, but this one is at seqno ${this.#lastSeqno}`);
-    this.#pages.begin(at.seqno);
-    const names = new Set<string>();
-    return {
-      map: ({ name, changedAt }) => {
-        checkMapName(name);
-        if (names.has(name)) throw new KvError("bad-write-set", `map ${name} appears twice`);
-        if (changedAt > at.seqno)
-          throw new KvError("bad-seqno", `map ${name} changed at ${changedAt}, after the snapshot at ${at.seqno}`);
-        names.add(name);
-        return (entry) => this.#installEntry(name, changedAt, entry, viewAt);
-      },
-      end: () => {
-        for (const [name, map] of this.#latest) this.#committed.set(name, map);
-        this.#lastSeqno = at.seqno;
-        this.#committedSeqno = at.seqno;
-        this.#changes += 1;
-        this.#moves += 1;
-      },
-    };
+    return installation(this.#maps, at, viewAt, () => this.#beginAt(at.seqno));
   }
 
-  #installEntry(name: string, changedAt: number, { key, value, writtenAt }: CommittedEntry, viewAt: ViewAt): void {
-    checkKey(key);
-    checkValue(value);
-    if (writtenAt > changedAt)
-      throw new KvError("bad-seqno", `map ${name} changed at ${changedAt}, but was written at ${writtenAt}`);
-    const map = this.#latest.get(name) ?? NO_KEYS;
-    if (this.#tree.find(map.root, key) !== undefined) throw new KvError("bad-write-set", `map ${name} has a key twice`);
-    const written = brandSeqno(writtenAt);
-    const txId = { view: viewAt(written), seqno: written };
-    const write: MapWrites = { name, writes: [[key, value]], removes: [] };
-    for (const changes of this.#indexChanges(write))
-      set(this.#latest, changes.name, this.#changed(this.#latest.get(changes.name) ?? NO_KEYS, changes, txId));
-    set(this.#latest, name, this.#changed(map, write, txId, changedAt));
-  }
-
-  /** The changes of a map's indexes, before the map itself changes. */
-  #indexChanges(changes: MapWrites): readonly MapWrites[] {
-    if (!this.#indexes.has(changes.name)) return [];
-    return this.#indexes.follow(changes, (key) => {
-      const place = this.#tree.find(this.#latest.get(changes.name)?.root ?? EMPTY, key);
-      return place === undefined ? undefined : this.#tree.valueAt(place);
-    });
-  }
-
-  /** Applies the changes of one entry to a map. @returns undefined if no key is left. */
-  #changed(
-    before: MapVersion,
-    { writes, removes }: MapWrites,
-    txId: TxId,
-    changedAt: number = txId.seqno,
-  ): MapVersion | undefined {
-    const tree = this.#tree;
-    let { root, size, bytes } = before;
-    for (const key of removes) {
-      const place = tree.find(root, key);
-      if (place === undefined) continue;
-      bytes -= KEY_OVERHEAD_BYTES + key.length + tree.valueAt(place).length;
-      size -= 1;
-      root = tree.remove(root, key);
-    }
-    for (const { 0: key, 1: value } of writes) {
-      const { root: next, replacedBytes } = tree.put(root, key, value, txId);
-      bytes +=
-        replacedBytes === undefined ? KEY_OVERHEAD_BYTES + key.length + value.length : value.length - replacedBytes;
-      if (replacedBytes === undefined) size += 1;
-      root = next;
-    }
-    return size === 0 ? undefined : { root, size, bytes, changedAt };
+  #beginAt(at: Seqno): void {
+    this.#lastSeqno = at;
+    this.#committedSeqno = at;
+    this.#changes += 1;
+    this.#moves += 1;
   }
 
   #entryAt(place: EntryAddress): CommittedEntry {
     return {
-      key: this.#tree.keyAt(place),
-      value: this.#tree.valueAt(place),
-      writtenAt: this.#tree.txIdAt(place).seqno,
+      key: this.#maps.tree.keyAt(place),
+      value: this.#maps.tree.valueAt(place),
+      writtenAt: this.#maps.tree.txIdAt(place).seqno,
     };
   }
 
   #groupFor(at: Seqno): Group {
     const newest = this.#uncommitted.at(-1);
     if (newest?.isOpen) return newest;
-    const group: Group = { last: at, isOpen: true, pages: this.#pages.begin(at), maps: new Map() };
+    const group: Group = { last: at, isOpen: true, pages: this.#maps.pages.begin(), maps: new Map() };
     this.#uncommitted.push(group);
     return group;
   }
 
   #applyToMap({ maps }: Group, changes: MapWrites, txId: TxId): void {
-    const before = this.#latest.get(changes.name);
-    const after = this.#changed(before ?? NO_KEYS, changes, txId);
-    set(this.#latest, changes.name, after);
+    const before = this.#maps.latest.get(changes.name);
+    const after = this.#maps.change(changes, txId);
     const known = maps.get(changes.name);
     if (known === undefined) maps.set(changes.name, { before, after });
     else known.after = after;
@@ -348,14 +290,6 @@ export class Store {
   #range(): string {
     return `${this.#committedSeqno}..${this.#lastSeqno}`;
   }
-}
-
-/** One key of the committed state. */
-export interface CommittedEntry {
-  readonly key: Uint8Array;
-  readonly value: Uint8Array;
-  /** The seqno of the write. */
-  readonly writtenAt: number;
 }
 
 /** One map of the committed state. */
@@ -379,19 +313,6 @@ export interface CommittedEntries {
 export interface KeptState {
   /** All maps with at least one key. */
   readonly maps: readonly CommittedMap[];
-  /** Ends the use of `maps`. The next commits free the memory for them. */
+  /** Ends the use of `maps`, and frees the memory for them. */
   release(): void;
-}
-
-/** Takes the state of a snapshot, key by key. */
-export interface Installation {
-  /** Begins a map. @returns a function that takes its keys. Everything is copied. */
-  map(map: Pick<CommittedMap, "name" | "changedAt">): (entry: CommittedEntry) => void;
-  /** Ends the snapshot. The store can be used now. */
-  end(): void;
-}
-
-function set(maps: Map<string, MapVersion>, name: string, version: MapVersion | undefined): void {
-  if (version === undefined) maps.delete(name);
-  else maps.set(name, version);
 }

@@ -24,7 +24,7 @@ function filled(keys: number): Store {
 test("a range of a large map reads hardly more pages than one of a small map", () => {
   const looksIn = (store: Store) => {
     const reader = store.read("latest").map(numbers);
-    const looks = vi.spyOn(Pages.prototype, "at");
+    const looks = vi.spyOn(Pages.prototype, "cached");
     const count = (entries: Iterable<unknown>): number => {
       looks.mockClear();
       expect([...entries]).toHaveLength(LENGTH);

@@ -16,7 +16,7 @@ const key = fc.oneof(
 );
 /** Some lengths on both sides of what fits into a page. */
 const value = fc
-  .record({ length: fc.constantFrom(0, 1, 4, 900, 960, 961, 4_096), fill: fc.nat(255) })
+  .record({ length: fc.constantFrom(0, 1, 4, 900, 2_000, 2_030, 4_068, 4_096), fill: fc.nat(255) })
   .map(({ length, fill }) => new Uint8Array(length).fill(fill));
 const change = fc.record({
   map: fc.constantFrom(...MAPS),

@@ -5,9 +5,11 @@
  *
  *     u16 count | u16 level | entries → … ← u16 end ← u16 position of each entry
  *
- *     entry of a leaf (level 0):  key | u48 seqno of the write | u32 its view | value, or u32 page
- *     entry of an inner page:     key | u32 page
+ *     entry of a leaf (level 0):  key | u48 seqno of the write | u32 its view | value
+ *     the same for a long value:  key | u48 seqno of the write | u32 its view | page | u32 length
+ *     entry of an inner page:     key | page
  *     key:                        u16 length | bytes
+ *     page:                       u32 slot | u48 version
  *
  * An entry of an inner page leads to the keys from its own key on, up to the next entry. The first
  * one leads to all smaller keys too, so nobody looks at its key. Integers are little-endian.
@@ -16,9 +18,10 @@ import type { TxId } from "@sealane/wire";
 import { seqno, view } from "@sealane/wire";
 import { getU32, setU32 } from "@sealane/wire/codec";
 import { KEY_BYTES_MAX } from "../limits.js";
+import { type PageRef, SEAL_BYTES, SLOT_BYTES } from "./page-file.js";
 
 /** A write copies one page on each level, so a page must be small. */
-export const PAGE_BYTES = 4_096;
+export const PAGE_BYTES = SLOT_BYTES - SEAL_BYTES;
 const HEADER_BYTES = 4;
 const POSITION_BYTES = 2;
 /** So an entry's place fits into 8 bits. */
@@ -26,14 +29,16 @@ export const PAGE_ENTRIES_MAX = 256;
 /** This bit in the length of a key says that the value has a page of its own. */
 const IS_APART = 0x8000;
 const WRITE_BYTES = 6 + 4;
-/** A longer value has a page of its own. */
-const INLINE_VALUE_BYTES_MAX = 960;
-const ENTRY_BYTES_MAX = 2 + KEY_BYTES_MAX + WRITE_BYTES + INLINE_VALUE_BYTES_MAX;
+const REF_BYTES = 4 + 6;
+/**
+ * Two such entries fill a page. So the entries of a full page and a new one always fit into two
+ * pages. The value of a longer entry has a page of its own.
+ */
+const ENTRY_BYTES_MAX = (PAGE_BYTES - HEADER_BYTES - POSITION_BYTES) / 2 - POSITION_BYTES;
 const TWO_POW_32 = 0x1_0000_0000;
 
-// Then the entries of a full page and a new one always fit into two pages.
-if (2 * (ENTRY_BYTES_MAX + POSITION_BYTES) > PAGE_BYTES - HEADER_BYTES - POSITION_BYTES) {
-  throw new Error("two of the largest entries must fit into a page");
+if (2 + KEY_BYTES_MAX + WRITE_BYTES + REF_BYTES + 4 > ENTRY_BYTES_MAX) {
+  throw new Error("the longest key must fit into an entry");
 }
 
 /** Makes a page empty. */
@@ -103,29 +108,34 @@ export function keyAt(page: Uint8Array, index: number): Uint8Array {
 }
 
 /** The page to which an entry of an inner page leads. */
-export function childAt(page: Uint8Array, index: number): number {
+export function childAt(page: Uint8Array, index: number): PageRef {
+  return refAt(page, payloadOf(page, index));
+}
+
+/** The slot alone finds a page that is in memory. */
+export function childSlotAt(page: Uint8Array, index: number): number {
   return getU32(page, payloadOf(page, index));
 }
 
-export function setChild(page: Uint8Array, index: number, child: number): void {
-  setU32(page, payloadOf(page, index), child);
+export function setChild(page: Uint8Array, index: number, child: PageRef): void {
+  putRef(page, payloadOf(page, index), child);
 }
 
 /** The transaction that wrote the value of an entry. */
 export function txIdAt(page: Uint8Array, index: number): TxId {
   const start = payloadOf(page, index);
-  const low = getU32(page, start);
-  const high = u16(page, start + 4);
-  return {
-    view: view(getU32(page, start + 6)),
-    seqno: seqno(high === 0 ? low : low + TWO_POW_32 * high),
-  };
+  return { view: view(getU32(page, start + 6)), seqno: seqno(u48(page, start)) };
 }
 
 /** The page that holds nothing but the value of an entry, or undefined if the value is here. */
-export function valuePageAt(page: Uint8Array, index: number): number | undefined {
-  if ((u16(page, positionOf(page, index)) & IS_APART) === 0) return undefined;
-  return getU32(page, payloadOf(page, index) + WRITE_BYTES);
+export function valuePageAt(page: Uint8Array, index: number): PageRef | undefined {
+  return isApart(page, index) ? refAt(page, payloadOf(page, index) + WRITE_BYTES) : undefined;
+}
+
+/** The length of an entry's value, wherever the value is. */
+export function valueBytesAt(page: Uint8Array, index: number): number {
+  const start = payloadOf(page, index) + WRITE_BYTES;
+  return isApart(page, index) ? getU32(page, start + REF_BYTES) : positionOf(page, index + 1) - start;
 }
 
 /** The value of an entry that has no page of its own. Borrowed from the page. */
@@ -140,35 +150,38 @@ export function valueAt(page: Uint8Array, index: number): Uint8Array {
 export function overwriteValue(page: Uint8Array, index: number, txId: TxId, value: Uint8Array): boolean {
   const start = payloadOf(page, index);
   if (positionOf(page, index + 1) - start !== WRITE_BYTES + value.length) return false;
-  if (valuePageAt(page, index) !== undefined) return false;
+  if (isApart(page, index)) return false;
   putTxId(page, start, txId);
   page.set(value, start + WRITE_BYTES);
   return true;
 }
 
 /** Whether a value needs a page of its own. */
-export function isLongValue(value: Uint8Array): boolean {
-  return value.length > INLINE_VALUE_BYTES_MAX;
+export function isLongValue(key: Uint8Array, value: Uint8Array): boolean {
+  return 2 + key.length + WRITE_BYTES + value.length > ENTRY_BYTES_MAX;
 }
 
 /** Makes entries for pages. The result is valid until the next call. */
 export class EntryWriter {
   readonly #bytes = new Uint8Array(ENTRY_BYTES_MAX);
 
-  /** @param value - The value, or the page that holds it. */
-  leaf(key: Uint8Array, txId: TxId, value: Uint8Array | number): Uint8Array {
-    const isApart = typeof value === "number";
-    const start = this.#key(key, isApart ? IS_APART : 0);
-    putTxId(this.#bytes, start, txId);
-    if (isApart) setU32(this.#bytes, start + WRITE_BYTES, value);
-    else this.#bytes.set(value, start + WRITE_BYTES);
-    return this.#bytes.subarray(0, start + WRITE_BYTES + (isApart ? 4 : value.length));
+  /** @param apart - The page that holds a long value. */
+  leaf(key: Uint8Array, txId: TxId, value: Uint8Array, apart: PageRef | undefined): Uint8Array {
+    const start = this.#key(key, apart === undefined ? 0 : IS_APART) + WRITE_BYTES;
+    putTxId(this.#bytes, start - WRITE_BYTES, txId);
+    if (apart === undefined) {
+      this.#bytes.set(value, start);
+      return this.#bytes.subarray(0, start + value.length);
+    }
+    putRef(this.#bytes, start, apart);
+    setU32(this.#bytes, start + REF_BYTES, value.length);
+    return this.#bytes.subarray(0, start + REF_BYTES + 4);
   }
 
-  inner(key: Uint8Array, child: number): Uint8Array {
+  inner(key: Uint8Array, child: PageRef): Uint8Array {
     const start = this.#key(key, 0);
-    setU32(this.#bytes, start, child);
-    return this.#bytes.subarray(0, start + 4);
+    putRef(this.#bytes, start, child);
+    return this.#bytes.subarray(0, start + REF_BYTES);
   }
 
   /** @returns where the key ends. */
@@ -242,13 +255,35 @@ function keyBytesAt(page: Uint8Array, position: number): number {
   return u16(page, position) & ~IS_APART;
 }
 
+function isApart(page: Uint8Array, index: number): boolean {
+  return (u16(page, positionOf(page, index)) & IS_APART) !== 0;
+}
+
+function refAt(page: Uint8Array, at: number): PageRef {
+  return { slot: getU32(page, at), version: u48(page, at + 4) };
+}
+
+function putRef(page: Uint8Array, at: number, { slot, version }: PageRef): void {
+  setU32(page, at, slot);
+  putU48(page, at + 4, version);
+}
+
+function u48(page: Uint8Array, at: number): number {
+  const high = u16(page, at + 4);
+  return high === 0 ? getU32(page, at) : getU32(page, at) + TWO_POW_32 * high;
+}
+
+function putU48(page: Uint8Array, at: number, value: number): void {
+  setU32(page, at, value >>> 0);
+  putU16(page, at + 4, Math.floor(value / TWO_POW_32));
+}
+
 function u16(page: Uint8Array, at: number): number {
   return (page[at] ?? 0) | ((page[at + 1] ?? 0) << 8);
 }
 
 function putTxId(page: Uint8Array, at: number, { view, seqno }: TxId): void {
-  setU32(page, at, seqno >>> 0);
-  putU16(page, at + 4, Math.floor(seqno / TWO_POW_32));
+  putU48(page, at, seqno);
   setU32(page, at + 6, view);
 }
 

@@ -1,162 +1,156 @@
 /**
- * The memory of a store: numbered pages. A page never changes once the group of entries that wrote
- * it has ended. A later group writes a copy instead. So every version of the state stays complete,
- * as long as the pages that its successors replaced are kept.
+ * The versions of a store's pages. A page never changes once the group of entries that wrote it has
+ * ended, or once it is in the file. A later write changes a copy instead. So every version of the
+ * state stays complete, as long as the pages that its successors replaced are kept.
  *
  * A replaced page is used again when no version that holds it can be read any more: the group that
  * replaced it is committed, and nobody has pinned an older version.
  */
 import { assert } from "../errors.js";
-import { clearPage, PAGE_BYTES, PAGE_ENTRIES_MAX } from "./page.js";
-import { ValueMemory } from "./value-memory.js";
+import { clearPage, PAGE_BYTES } from "./page.js";
+import { CachedPage, type Page, PageCache } from "./page-cache.js";
+import { type PageFile, type PageRef, slotsFor } from "./page-file.js";
+import { type SlotSet, Slots } from "./slots.js";
 
-/** An empty leaf. Every empty map has this page. */
-export const EMPTY = 0;
-/** Then a page and an entry in it have one number below 2^32. This is 64 GiB of pages. */
-const PAGES_MAX = 2 ** 32 / PAGE_ENTRIES_MAX;
-/**
- * Free pages that stay allocated: 4 MiB, which writes use while they wait for their commit, and an
- * eighth of all pages.
- */
-const SPARE_PAGES_MIN = 1_024;
-const SPARE_PART = 8;
-/**
- * A snapshot of a large state ends with tens of thousands of pages that nobody needs any more. To
- * free them all at once would take longer than a write should wait.
- */
-const FREED_WITH_COMMIT = 512;
-const NOTHING = new Uint8Array(0);
+/** An empty leaf. Every empty map has this page, and no file holds it. */
+export const EMPTY: PageRef = { slot: 0, version: 0 };
 
 /**
- * What one group of entries did to the pages. A page that it created and replaced is in both.
+ * What one group of entries did to the pages. Each page stands as its first slot and its number of
+ * slots. A page that the group has created and replaced is in both lists.
  */
 export interface PageChanges {
-  /** The seqno of its first entry. */
-  readonly at: number;
   readonly created: number[];
   readonly replaced: number[];
 }
 
 export class Pages {
-  readonly #pages: Uint8Array[] = [];
-  /** For each page, the first seqno of the group that created it. */
-  readonly #createdAt: number[] = [];
-  /** Free pages. */
-  readonly #spare: number[] = [];
-  /** Numbers without memory. */
-  readonly #unused: number[] = [];
-  readonly #values = new ValueMemory();
-  #changes: PageChanges = { at: 0, created: [], replaced: [] };
-  /** How many versions are pinned, and the seqno of the newest one. */
-  #pins = 0;
-  #pinnedTo = 0;
-  /** Replaced pages that a pinned version holds, or held until a moment ago. */
-  readonly #held: number[] = [];
+  readonly file: PageFile | undefined;
+  readonly cache: PageCache;
+  readonly slots: Slots;
+  /** How many committed pages have been replaced while a pin held them. */
+  held = 0;
+  readonly #empty = new CachedPage(new Uint8Array(PAGE_BYTES));
+  #changes: PageChanges = { created: [], replaced: [] };
+  #group = 1;
 
-  constructor() {
-    const empty = new Uint8Array(PAGE_BYTES);
-    clearPage(empty, 0);
-    this.#pages.push(empty);
-    this.#createdAt.push(-1);
+  /** @param committed - The slots of a checkpoint in the file. */
+  constructor(file?: PageFile, committed?: SlotSet) {
+    this.file = file;
+    this.cache = new PageCache(file);
+    this.slots = new Slots(committed);
+    clearPage(this.#empty.bytes, 0);
   }
 
-  /** How many bytes are allocated, including free pages. This takes time for each page. */
-  get allocatedBytes(): number {
-    return this.#pages.reduce((sum, page) => sum + page.buffer.byteLength, this.#values.freeBytes);
+  /** @returns undefined if the page is only in the file. */
+  cached(slot: number): Page | undefined {
+    const page = slot === EMPTY.slot ? this.#empty : this.cache.find(slot);
+    if (page !== undefined) page.wasUsed = true;
+    return page;
   }
 
-  /** How many pages are neither free nor empty. */
-  get usedPages(): number {
-    return this.#pages.length - this.#spare.length - this.#unused.length - 1;
+  /** The page stays in memory until the next `trim` of the cache. @throws {LostPageError} */
+  at(ref: PageRef, length = PAGE_BYTES): Page {
+    return this.cached(ref.slot) ?? this.cache.add(ref.slot, ref.version, this.#read(ref, length), true);
   }
 
-  /** The bytes of a page. Only a page from `create` or `writable` may be changed. */
-  at(page: number): Uint8Array {
-    return this.#pages[page] ?? NOTHING;
+  /** Like `at`, but the result is new memory, and takes no room in the cache. */
+  copyOf(ref: PageRef, length = PAGE_BYTES): Uint8Array {
+    const page = ref.slot === EMPTY.slot ? this.#empty : this.cache.find(ref.slot);
+    return page?.bytes.slice() ?? this.#read(ref, length);
   }
 
-  /** All changes from now on belong to the group that begins at this seqno. */
-  begin(at: number): PageChanges {
-    this.#changes = { at, created: [], replaced: [] };
+  /** All changes from now on belong to a new group. */
+  begin(): PageChanges {
+    this.#group += 1;
+    this.#changes = { created: [], replaced: [] };
     return this.#changes;
   }
 
-  create(level: number): number {
-    const page = this.#spare.pop() ?? this.#take(new Uint8Array(PAGE_BYTES));
-    clearPage(this.at(page), level);
-    return this.#created(page);
+  create(level: number): Page {
+    const page = this.#create(undefined);
+    clearPage(page.bytes, level);
+    return page;
   }
 
   /** Stores a value that needs a page of its own. The value is copied. */
-  createValue(value: Uint8Array): number {
-    return this.#created(this.#take(this.#values.copyOf(value)));
+  createValue(value: Uint8Array): PageRef {
+    return this.#create(value);
   }
 
-  /** @returns the page if the current group has created it, and a copy otherwise. */
-  writable(page: number): number {
-    if (this.#createdAt[page] === this.#changes.at) return page;
-    const copy = this.#spare.pop() ?? this.#take(new Uint8Array(PAGE_BYTES));
-    this.at(copy).set(this.at(page));
-    this.drop(page);
-    return this.#created(copy);
+  /** @returns the page if the current group may still change it, and a copy otherwise. */
+  writable(page: Page): Page {
+    if (page instanceof CachedPage && page.group === this.#group) return page;
+    this.drop(page.slot);
+    return this.#create(page.bytes);
   }
 
   /** The current version does not need this page any more. */
-  drop(page: number): void {
-    if (page !== EMPTY) this.#changes.replaced.push(page);
+  drop(slot: number, length = PAGE_BYTES): void {
+    if (slot !== EMPTY.slot) this.#changes.replaced.push(slot, slotsFor(length));
   }
 
   /** Undoes the changes of the newest group. */
   undo({ created }: PageChanges): void {
-    for (const page of created) this.#free(page);
-    this.#changes = { at: Number.NaN, created: [], replaced: [] }; // the pages of this seqno are gone
+    for (let index = 0; index < created.length; index += 2) this.#free(created[index] ?? 0, created[index + 1] ?? 0);
+    this.begin();
   }
 
-  /** The group is committed, so nobody can return to the version before it. */
-  commit({ replaced }: PageChanges): void {
-    for (const page of replaced) {
-      if (this.#pins > 0 && (this.#createdAt[page] ?? 0) <= this.#pinnedTo) this.#held.push(page);
-      else this.#free(page);
+  /** Nobody can return to the version before these changes. The group may continue afterwards. */
+  commit({ created, replaced }: PageChanges): void {
+    for (let index = 0; index < created.length; index += 2)
+      this.slots.commit(created[index] ?? 0, created[index + 1] ?? 0);
+    for (let index = 0; index < replaced.length; index += 2) {
+      const slot = replaced[index] ?? 0;
+      const isFree = this.slots.retire(slot, replaced[index + 1] ?? 0);
+      if (!isFree) this.held += 1;
+      const page = this.cache.find(slot);
+      if (page !== undefined && (isFree || page.isInFile)) this.cache.remove(page);
     }
-    if (this.#pins === 0) for (const page of this.#held.splice(-FREED_WITH_COMMIT)) this.#free(page);
+    created.length = 0;
+    replaced.length = 0;
   }
 
-  /** Keeps the committed version at this seqno, until `unpin`. */
-  pin(at: number): void {
-    this.#pins += 1;
-    this.#pinnedTo = Math.max(this.#pinnedTo, at);
+  /** Frees the pages that only this pin of `slots` has kept. */
+  unpin(pin: SlotSet): void {
+    this.slots.unpin(pin);
+    this.cache.forEach((page) => {
+      if (!this.slots.isTaken(page.slot)) this.cache.remove(page);
+    });
   }
 
-  /** The pages of this version are freed with the next commits. */
-  unpin(): void {
-    this.#pins -= 1;
+  /** Stores bytes that belong to no version, until `freeLoose`. They are copied. */
+  createLoose(bytes: Uint8Array): PageRef {
+    const { slot, version } = this.#add(bytes);
+    this.cache.trim();
+    return { slot, version };
   }
 
-  #created(page: number): number {
-    this.#createdAt[page] = this.#changes.at;
-    this.#changes.created.push(page);
+  freeLoose({ slot }: PageRef, length: number): void {
+    this.#free(slot, slotsFor(length));
+  }
+
+  #read(ref: PageRef, length: number): Uint8Array {
+    assert(this.file !== undefined, "without a file, all pages are in memory");
+    return this.file.read(ref, length);
+  }
+
+  #create(content: Uint8Array | undefined): Page {
+    const page = this.#add(content);
+    page.group = this.#group;
+    page.wasUsed = true;
+    this.#changes.created.push(page.slot, slotsFor(page.bytes.length));
     return page;
   }
 
-  #take(bytes: Uint8Array): number {
-    const page = this.#unused.pop() ?? this.#pages.length;
-    assert(page < PAGES_MAX, `a store has at most ${PAGES_MAX} pages`);
-    this.#pages[page] = bytes;
-    return page;
+  #add(content: Uint8Array | undefined): CachedPage {
+    const slot = this.slots.take(slotsFor(content?.length ?? PAGE_BYTES));
+    return this.cache.add(slot, this.file?.nextVersion() ?? 0, content, false);
   }
 
-  #free(page: number): void {
-    if (this.at(page).length === PAGE_BYTES) this.#spare.push(page);
-    else {
-      this.#values.free(this.at(page));
-      this.#release(page);
-    }
-    while (this.#spare.length > SPARE_PAGES_MIN + (this.#pages.length - this.#unused.length) / SPARE_PART)
-      this.#release(this.#spare.pop() ?? EMPTY);
-  }
-
-  #release(page: number): void {
-    this.#pages[page] = NOTHING;
-    this.#unused.push(page);
+  #free(slot: number, count: number): void {
+    this.slots.free(slot, count);
+    const page = this.cache.find(slot);
+    if (page !== undefined) this.cache.remove(page);
   }
 }

@@ -6,13 +6,13 @@ import { EMPTY, type PageChanges, Pages } from "./pages.js";
 import { Tree } from "./tree.js";
 
 /** All pages of a version. */
-function* pagesOf(pages: Pages, root: number): Generator<number, void, undefined> {
+function* pagesOf(pages: Pages, root: typeof EMPTY): Generator<Uint8Array, void, undefined> {
   if (root === EMPTY) return;
-  yield root;
-  const page = pages.at(root);
+  const page = pages.at(root).bytes;
+  yield page;
   for (let index = 0; index < countOf(page); index++) {
     if (levelOf(page) > 0) yield* pagesOf(pages, childAt(page, index));
-    else if (valuePageAt(page, index) !== undefined) yield valuePageAt(page, index) ?? EMPTY;
+    else if (valuePageAt(page, index) !== undefined) yield pages.at(valuePageAt(page, index) ?? EMPTY).bytes;
   }
 }
 
@@ -26,7 +26,7 @@ class World {
   /** Runs some changes as one entry, and commits it. */
   commit(change: () => void): PageChanges {
     this.#at += 1;
-    const changes = this.pages.begin(this.#at);
+    const changes = this.pages.begin();
     change();
     this.pages.commit(changes);
     return changes;
@@ -55,7 +55,7 @@ class World {
       [...this.model].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, bytes]) => `${key} ${bytes}`),
     );
     // No page is lost, and none is in use that the tree does not know.
-    expect(this.pages.usedPages).toBe([...pagesOf(this.pages, this.root)].length);
+    expect(this.pages.slots.takenCount).toBe([...pagesOf(this.pages, this.root)].length);
   }
 }
 
@@ -65,7 +65,7 @@ test("a tree with many levels keeps its order, and uses exactly the pages that i
     count: fc.nat(700),
     /** In which steps the keys come, so also descending and mixed. */
     stride: fc.constantFrom(1, -1, 7, 1_009),
-    bytes: fc.constantFrom(0, 30, 900, 2_000),
+    bytes: fc.constantFrom(0, 30, 900, 1_900, 3_000),
     removes: fc.boolean(),
   });
   fc.assert(
@@ -84,7 +84,7 @@ test("a tree with many levels keeps its order, and uses exactly the pages that i
       world.commit(() => {
         for (const key of [...world.model.keys()]) world.remove(key);
       });
-      expect([world.root, world.pages.usedPages]).toEqual([EMPTY, 0]);
+      expect([world.root, world.pages.slots.takenCount]).toEqual([EMPTY, 0]);
     }),
     { numRuns: 20 },
   );
@@ -96,14 +96,14 @@ test("keys in ascending order fill their pages, and removing most of them frees 
   world.commit(() => {
     for (const key of keys) world.put(key, 100);
   });
-  const used = [...pagesOf(world.pages, world.root)].reduce((sum, page) => sum + usedBytes(world.pages.at(page)), 0);
-  expect(used / (world.pages.usedPages * PAGE_BYTES)).toBeGreaterThan(0.95);
-  const before = world.pages.usedPages;
+  const used = [...pagesOf(world.pages, world.root)].reduce((sum, page) => sum + usedBytes(page), 0);
+  expect(used / (world.pages.slots.takenCount * PAGE_BYTES)).toBeGreaterThan(0.95);
+  const before = world.pages.slots.takenCount;
   world.commit(() => {
     for (const [index, key] of keys.entries()) if (index % 10 !== 0) world.remove(key);
   });
   world.check();
-  expect(world.pages.usedPages).toBeLessThan(before / 4);
+  expect(world.pages.slots.takenCount).toBeLessThan(before / 4);
 });
 
 test("memory for pages that nobody needs is given back", () => {
@@ -111,9 +111,9 @@ test("memory for pages that nobody needs is given back", () => {
   world.commit(() => {
     for (let index = 0; index < 60_000; index++) world.put(`${index}`, 200);
   });
-  const full = world.pages.allocatedBytes;
+  const full = world.pages.cache.allocatedBytes;
   world.commit(() => {
     for (let index = 0; index < 60_000; index++) world.remove(`${index}`);
   });
-  expect(world.pages.allocatedBytes).toBeLessThan(full / 3);
+  expect(world.pages.cache.allocatedBytes).toBeLessThan(full / 3);
 });

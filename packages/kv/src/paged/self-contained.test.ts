@@ -1,0 +1,32 @@
+import { expect, test } from "vitest";
+import { isSelfContained } from "./self-contained.js";
+
+const größe = Math.random();
+
+test.each([
+  "(ship) => ship.port",
+  "e=>e.port",
+  "({ owner }) => owner",
+  "({owner:e},t)=>[e,t]",
+  "of(value, key) { return value.tags?.length ?? key; }",
+  'function (v) { const sum = v.a + v.b; return sum > 1e3 ? "big" : undefined; }',
+  "(v) => Math.floor(v.at * 0.001)",
+  String((v) => `${v.a} ${v.b}`),
+])("%s needs nothing else", (source) => expect(isSelfContained(source)).toBe(true));
+
+test.each([
+  "(v) => v.amount > LIMIT",
+  "v=>v[field]",
+  "(v) => normal(v.name)",
+  "(v) => [...extra]",
+  "(v) => v.a ? other : v.b",
+  "(v, limit = LIMIT) => limit",
+  "({ [field]: found }) => found",
+  "({ port: name }) => port",
+  String((v) => `'${größe}' ${v}`),
+  "(v) => /'/.test(v) ? hidden : /'/",
+  "of(v) { return this.limit; }",
+  "portOf(v) { return portOf; }",
+  "(v) => new Date(v.at).getFullYear()",
+  "function () { [native code] }",
+])("%s may depend on more", (source) => expect(isSelfContained(source)).toBe(false));

@@ -1,0 +1,134 @@
+/**
+ * Makes the indexes in a checkpoint fit the program that starts from it.
+ *
+ * An index stays if its functions have the same source text, and still give the stored places.
+ * Otherwise it is derived again from its map. A function that uses a constant or another function
+ * may have changed behind the same text, so it runs on every entry. For any other function a sample
+ * is enough. It only has to notice a schema that parses values in another way.
+ *
+ * An index that the program does not declare stays until its map changes, because a tool without
+ * the application may open a folder too.
+ */
+import { equalBytes } from "@sealane/wire";
+import { ownerOfIndex } from "../indexes.js";
+import type { Maps } from "../maps.js";
+import { anyEntryIn, dropTree, entriesIn, type WalkedEntry } from "../pages/walk.js";
+
+/** A map with at most this many entries is always compared completely. */
+const COMPARED_MAX = 1_000;
+/** In a larger one, this many are compared. Each start chooses others. */
+const SAMPLE_ENTRIES = 64;
+/** Deriving this many entries takes some milliseconds. */
+const STEP_ENTRIES = 256;
+
+/** What takes a start long: it goes through every entry of this map. */
+export interface IndexWork {
+  readonly map: string;
+  readonly type: "compare" | "derive";
+}
+
+/** The indexes of one map. */
+export interface StoredIndexes {
+  readonly map: string;
+  readonly definition: string;
+  /** The last change of the map that they include. */
+  readonly changedAt: number;
+}
+
+/** @param undeclared - From `adoptIndexes`. */
+export function indexesToStore({ indexes, committed }: Maps, undeclared: readonly StoredIndexes[]): StoredIndexes[] {
+  const declared = indexes.definitions.map((own) => ({ ...own, changedAt: committed.get(own.map)?.changedAt ?? 0 }));
+  return [...declared, ...undeclared];
+}
+
+/**
+ * Yields at each pause of a long work.
+ * @param random - Returns a random number below its argument.
+ * @returns the indexes that stay although the program does not declare them.
+ */
+export function* adoptIndexes(
+  maps: Maps,
+  stored: readonly StoredIndexes[],
+  random: (count: number) => number,
+): Generator<IndexWork, StoredIndexes[], undefined> {
+  const declared = new Map(maps.indexes.definitions.map(({ map, definition }) => [map, definition]));
+  const kept: StoredIndexes[] = [];
+  for (const each of stored) {
+    const { map, definition, changedAt } = each;
+    const { size = 0, changedAt: lastChange = 0 } = maps.latest.get(map) ?? {};
+    if (changedAt !== lastChange || (declared.get(map) ?? definition) !== definition) continue;
+    const isSampled = size > COMPARED_MAX && maps.indexes.isDefinitionWhole(map);
+    if (!declared.has(map) || (isSampled ? samplesFit(maps, map, random) : yield* allFit(maps, map))) kept.push(each);
+  }
+  const isKept = (map: string | undefined): boolean => kept.some((each) => each.map === map);
+  const changes = maps.pages.begin();
+  for (const [name, { root }] of [...maps.latest]) {
+    const owner = ownerOfIndex(name);
+    if (owner === undefined || isKept(owner)) continue;
+    maps.latest.delete(name);
+    for (const _ of dropTree(maps.pages, root)) maps.pages.commit(changes);
+  }
+  for (const name of declared.keys()) {
+    const root = isKept(name) ? undefined : maps.latest.get(name)?.root;
+    let count = 0;
+    for (const entry of root === undefined ? [] : entriesIn(maps.pages, root)) {
+      if (count++ % STEP_ENTRIES === 0) yield { map: name, type: "derive" };
+      for (const index of derived(maps, name, entry)) maps.change(index, entry.txId);
+      maps.pages.commit(changes);
+    }
+  }
+  maps.commitAll();
+  return kept.filter(({ map }) => !declared.has(map));
+}
+
+/** Compares sums of hashes, so that it reads the map and each index only once, and in order. */
+function* allFit(maps: Maps, map: string): Generator<IndexWork, boolean, undefined> {
+  const sums = new Map<string, { low: number; high: number }>();
+  function add(index: string, place: Uint8Array, sign: 1 | -1): void {
+    let [low, high] = [place.length + 1, 0x9e3779b9];
+    for (const byte of place) {
+      low = Math.imul((low ^ (low >>> 15)) + byte, 0x2c1b3c6d);
+      high = Math.imul(high ^ (high >>> 13) ^ low, 0x297a2d39);
+    }
+    const sum = sums.get(index) ?? { low: 0, high: 0 };
+    sum.low = (sum.low + sign * (low ^ (low >>> 15))) | 0;
+    sum.high = (sum.high + sign * (high ^ (high >>> 13))) | 0;
+    sums.set(index, sum);
+  }
+  const isLong = (maps.latest.get(map)?.size ?? 0) > COMPARED_MAX;
+  let count = 0;
+  for (const [name, { root }] of maps.latest) {
+    if (name !== map && ownerOfIndex(name) !== map) continue;
+    for (const entry of entriesIn(maps.pages, root)) {
+      if (isLong && count++ % STEP_ENTRIES === 0) yield { map, type: "compare" };
+      if (name !== map) add(name, entry.key, -1);
+      else for (const index of derived(maps, map, entry)) for (const [place] of index.writes) add(index.name, place, 1);
+    }
+  }
+  return [...sums.values()].every(({ low, high }) => low === 0 && high === 0);
+}
+
+function samplesFit(maps: Maps, map: string, random: (count: number) => number): boolean {
+  function* samples(name: string): Generator<WalkedEntry, void, undefined> {
+    const version = maps.latest.get(name);
+    for (let left = SAMPLE_ENTRIES; version !== undefined && left > 0; left--)
+      yield anyEntryIn(maps.pages, version.root, random);
+  }
+  for (const entry of samples(map)) {
+    for (const { name, writes } of derived(maps, map, entry))
+      if (writes.some(([place]) => maps.latestValue(name, place) === undefined)) return false;
+  }
+  for (const index of [...maps.latest.keys()].filter((name) => ownerOfIndex(name) === map)) {
+    for (const { key: place } of samples(index)) {
+      const key = maps.indexes.entryKeyIn(index, place);
+      const value = maps.latestValue(map, key);
+      const expected = value && derived(maps, map, { key, value }).find(({ name }) => name === index);
+      if (expected?.writes.some(([own]) => equalBytes(own, place)) !== true) return false;
+    }
+  }
+  return true;
+}
+
+function derived({ indexes }: Maps, name: string, { key, value }: Pick<WalkedEntry, "key" | "value">) {
+  return indexes.follow({ name, writes: [[key, value]], removes: [] }, () => undefined);
+}

@@ -1,0 +1,141 @@
+/**
+ * Encrypts the pages that leave the memory, and checks those that come back (docs/spec/node.md
+ * §4.4). A page begins at the start of its first slot:
+ *
+ *     page:  nonce (12 bytes) | tag (16 bytes) | ciphertext
+ *     head:  "sealane pages 1\n" | a page with the version 0
+ *
+ * The tag also covers the page's slot and its version, which the file does not contain. Only the
+ * page that points to it has the version. So a page from another place, an earlier time or a copied
+ * folder does not open, although the same key has encrypted it.
+ *
+ * Versions and nonces count up from random values, so nothing has to be remembered across a crash.
+ */
+import { equalBytes, errorMessage, utf8 } from "@sealane/wire";
+import { setU32 } from "@sealane/wire/codec";
+
+const NONCE_BYTES = 12;
+const TAG_BYTES = 16;
+export const SEAL_BYTES = NONCE_BYTES + TAG_BYTES;
+/** File systems read and write blocks of this size. */
+export const SLOT_BYTES = 4_096;
+const VERSIONS = 2 ** 48;
+const MAGIC = utf8("sealane pages 1\n");
+
+/** What the host gives a store, so that it can hold more than its memory. No call may wait long. */
+export interface PageStorage {
+  /** How many bytes of pages stay in memory. */
+  readonly cacheBytes: number;
+  /** AES-256-GCM with a key that encrypts nothing else. */
+  readonly key: {
+    seal(nonce: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): { ciphertext: Uint8Array; tag: Uint8Array };
+    open(nonce: Uint8Array, aad: Uint8Array, ciphertext: Uint8Array, tag: Uint8Array): Uint8Array | undefined;
+  };
+  randomBytes(length: number): Uint8Array;
+  /** @returns fewer bytes only at the end of the file. They are borrowed until the next call. */
+  read(position: number, length: number): Uint8Array;
+  /** @param parts - Borrowed for the call. @returns false if the disk refuses them. */
+  write(position: number, parts: readonly Uint8Array[]): boolean;
+  /** Nobody needs the bytes from this position on. After 0, no read may find a head. */
+  discardFrom(position: number): void;
+  /**
+   * A page is lost, and `LostPageError` is about to be thrown. A handler may catch that, and answer
+   * as if a key did not exist. So the host must use nothing that the store's owner produces later.
+   */
+  handleLoss(why: string): void;
+}
+
+/** Finds a page or a long value. */
+export interface PageRef {
+  readonly slot: number;
+  /** No two contents of a slot have the same version. It is below 2^48. */
+  readonly version: number;
+}
+
+export function slotsFor(bytes: number): number {
+  return Math.ceil((bytes + SEAL_BYTES) / SLOT_BYTES);
+}
+
+export class PageFile {
+  readonly storage: PageStorage;
+  /** How many pages this object has read and written. */
+  reads = 0;
+  writes = 0;
+  /** u32 slot | u64 version */
+  readonly #aad = new Uint8Array(12);
+  readonly #nonce: Uint8Array;
+  #version: number;
+
+  constructor(storage: PageStorage) {
+    this.storage = storage;
+    this.#nonce = storage.randomBytes(NONCE_BYTES);
+    this.#version = storage.randomBytes(6).reduce((sum, byte) => 256 * sum + byte, 0);
+  }
+
+  nextVersion(): number {
+    this.#version = this.#version + 1 < VERSIONS ? this.#version + 1 : 1;
+    return this.#version;
+  }
+
+  /** @returns false if the disk refuses the page. */
+  write({ slot, version }: PageRef, bytes: Uint8Array): boolean {
+    return this.storage.write(slot * SLOT_BYTES, this.#seal(slot, version, bytes));
+  }
+
+  /** @returns new bytes. @throws {LostPageError} */
+  read({ slot, version }: PageRef, length: number): Uint8Array {
+    let why = "is damaged, or is not the one that was written";
+    try {
+      const bytes = this.#open(slot, version, this.storage.read(slot * SLOT_BYTES, SEAL_BYTES + length), length);
+      if (bytes !== undefined) return bytes;
+    } catch (error) {
+      why = `cannot be read: ${errorMessage(error)}`;
+    }
+    this.storage.handleLoss(`its page ${slot} ${why}`);
+    throw new LostPageError(`its page ${slot} ${why}`);
+  }
+
+  /** @param slot - 0 or 1. @returns false if the disk refuses the head. */
+  writeHead(slot: number, bytes: Uint8Array): boolean {
+    return this.storage.write(slot * SLOT_BYTES, [MAGIC, ...this.#seal(slot, 0, bytes)]);
+  }
+
+  /** @returns "blank" if nobody has written this head. @throws the errors of the storage. */
+  readHead(slot: number, length: number): Uint8Array | "blank" | "invalid" {
+    const stored = this.storage.read(slot * SLOT_BYTES, MAGIC.length + SEAL_BYTES + length);
+    if (stored.every((byte) => byte === 0)) return "blank";
+    if (!equalBytes(stored.subarray(0, MAGIC.length), MAGIC)) return "invalid";
+    return this.#open(slot, 0, stored.subarray(MAGIC.length), length) ?? "invalid";
+  }
+
+  #seal(slot: number, version: number, bytes: Uint8Array): Uint8Array[] {
+    const nonce = this.#nonce;
+    for (let index = NONCE_BYTES - 1; index >= 0; index--) {
+      nonce[index] = (nonce[index] ?? 0) + 1;
+      if (nonce[index] !== 0) break;
+    }
+    const { tag, ciphertext } = this.storage.key.seal(nonce, this.#aadOf(slot, version), bytes);
+    this.writes += 1;
+    return [nonce, tag, ciphertext];
+  }
+
+  #open(slot: number, version: number, stored: Uint8Array, length: number): Uint8Array | undefined {
+    this.reads += 1;
+    if (stored.length !== SEAL_BYTES + length) return undefined;
+    const nonce = stored.subarray(0, NONCE_BYTES);
+    const tag = stored.subarray(NONCE_BYTES, SEAL_BYTES);
+    return this.storage.key.open(nonce, this.#aadOf(slot, version), stored.subarray(SEAL_BYTES), tag);
+  }
+
+  #aadOf(slot: number, version: number): Uint8Array {
+    setU32(this.#aad, 0, slot);
+    setU32(this.#aad, 4, version >>> 0);
+    setU32(this.#aad, 8, Math.floor(version / 2 ** 32));
+    return this.#aad;
+  }
+}
+
+/** The page file lacks a page. Drop the store, and build another one from the ledger. */
+export class LostPageError extends Error {
+  override readonly name = "LostPageError";
+}

@@ -1,0 +1,174 @@
+/**
+ * Decides which numbers pages get. A number is also a place in the page file, so it is called a
+ * slot. A page of a tree takes one slot, and a long value takes several in a row.
+ *
+ * A set of slots is a bitmap, which has one byte for each 32 KiB of pages. So a whole version is
+ * kept by one copy of the committed set, and no list of free pages has to be stored.
+ */
+import { assert } from "../errors.js";
+
+/** The slots before this one hold the heads of the page file. */
+export const FIRST_SLOT = 2;
+/** This is 8 TiB of pages. */
+const SLOTS_MAX = 2 ** 31;
+/**
+ * The search for free slots returns to the start when this part of all slots has been freed. So
+ * pages gather at the start, which leaves rows for long values, and a search costs little.
+ */
+const RETURN_PART = 64;
+
+export class SlotSet {
+  #bits: Uint8Array;
+
+  /** @param bits - This set owns them from now on. */
+  constructor(bits: Uint8Array = new Uint8Array(0)) {
+    this.#bits = bits;
+  }
+
+  /** Borrowed, and without the zeros at the end. */
+  get bits(): Uint8Array {
+    let length = this.#bits.length;
+    while (length > 0 && this.#bits[length - 1] === 0) length--;
+    return this.#bits.subarray(0, length);
+  }
+
+  has(slot: number): boolean {
+    return (this.byteAt(slot >>> 3) & (1 << (slot & 7))) !== 0;
+  }
+
+  byteAt(index: number): number {
+    return index < this.#bits.length ? (this.#bits[index] ?? 0) : 0;
+  }
+
+  add(first: number, count: number): void {
+    const bytes = ((first + count) >>> 3) + 1;
+    if (bytes > this.#bits.length) {
+      const longer = new Uint8Array(Math.ceil(1.25 * bytes) + 64);
+      longer.set(this.#bits);
+      this.#bits = longer;
+    }
+    for (let slot = first; slot < first + count; slot++)
+      this.#bits[slot >>> 3] = this.byteAt(slot >>> 3) | (1 << (slot & 7));
+  }
+
+  remove(first: number, count: number): void {
+    for (let slot = first; slot < first + count; slot++) this.removeBits(slot >>> 3, 1 << (slot & 7));
+  }
+
+  removeBits(index: number, bits: number): void {
+    this.#bits[index] = this.byteAt(index) & ~bits;
+  }
+
+  /** The first row of this many slots, from `from` on, of which none is in the set. */
+  gapFrom(from: number, count: number): number {
+    let first = from;
+    for (let slot = from; slot - first < count; slot++) {
+      if (this.byteAt(slot >>> 3) === 0xff) slot |= 7;
+      if (this.has(slot)) first = slot + 1;
+    }
+    return first;
+  }
+
+  copy(): SlotSet {
+    return new SlotSet(this.bits.slice());
+  }
+}
+
+export class Slots {
+  /** The slots of the committed version. */
+  readonly #committed: SlotSet;
+  /** Invariant: it includes `#committed` and all of `#pins`. */
+  readonly #taken: SlotSet;
+  readonly #pins: SlotSet[] = [];
+  #takenCount = 0;
+  /** Where the searches for one slot and for a row continue. */
+  #nextSingle = FIRST_SLOT;
+  #nextRow = FIRST_SLOT;
+  #freedSinceReturn = 0;
+
+  constructor(committed = new SlotSet()) {
+    this.#committed = committed;
+    this.#taken = committed.copy();
+    const { bits } = committed;
+    for (let index = 0; index < bits.length; index++) this.#takenCount += bitCount(bits[index] ?? 0);
+  }
+
+  get takenCount(): number {
+    return this.#takenCount;
+  }
+
+  /** No slot from this one on is taken. */
+  get end(): number {
+    return Math.max(FIRST_SLOT, 8 * this.#taken.bits.length);
+  }
+
+  isTaken(slot: number): boolean {
+    return this.#taken.has(slot);
+  }
+
+  /** @returns the first of this many slots in a row. */
+  take(count: number): number {
+    if (this.#freedSinceReturn * RETURN_PART > this.#takenCount) {
+      this.#freedSinceReturn = 0;
+      this.#nextSingle = FIRST_SLOT;
+      this.#nextRow = FIRST_SLOT;
+    }
+    const first = this.#taken.gapFrom(count === 1 ? this.#nextSingle : this.#nextRow, count);
+    assert(first + count <= SLOTS_MAX, `a store has at most ${SLOTS_MAX} pages`);
+    if (count === 1) this.#nextSingle = first + 1;
+    else this.#nextRow = first + count;
+    this.takeAt(first, count);
+    return first;
+  }
+
+  takeAt(first: number, count: number): void {
+    this.#taken.add(first, count);
+    this.#takenCount += count;
+  }
+
+  /** Frees slots that are neither committed nor pinned. */
+  free(first: number, count: number): void {
+    this.#taken.remove(first, count);
+    this.#takenCount -= count;
+    this.#freedSinceReturn += count;
+  }
+
+  /** The committed version has these slots from now on. */
+  commit(first: number, count: number): void {
+    this.#committed.add(first, count);
+  }
+
+  /** The committed version no longer has these slots. @returns false if a pin still holds them. */
+  retire(first: number, count: number): boolean {
+    this.#committed.remove(first, count);
+    for (const pin of this.#pins) if (pin.has(first)) return false;
+    this.free(first, count);
+    return true;
+  }
+
+  /** Keeps the slots of the committed version until `unpin`. The caller may add taken slots. */
+  pin(): SlotSet {
+    const pin = this.#committed.copy();
+    this.#pins.push(pin);
+    return pin;
+  }
+
+  unpin(pin: SlotSet): void {
+    this.#pins.splice(this.#pins.indexOf(pin), 1);
+    const { bits } = pin;
+    for (let index = 0; index < bits.length; index++) {
+      let freed = (bits[index] ?? 0) & ~this.#committed.byteAt(index);
+      if (freed === 0) continue;
+      for (const other of this.#pins) freed &= ~other.byteAt(index);
+      this.#taken.removeBits(index, freed);
+      this.#takenCount -= bitCount(freed);
+      this.#freedSinceReturn += bitCount(freed);
+    }
+  }
+}
+
+function bitCount(byte: number): number {
+  const pairs = byte - ((byte >>> 1) & 0x55);
+  const fours = (pairs & 0x33) + ((pairs >>> 2) & 0x33);
+  return (fours + (fours >>> 4)) & 0x0f;
+}
