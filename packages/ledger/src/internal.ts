@@ -1,3 +1,4 @@
 /** Entry point `@sealane/ledger/internal`: what only sibling packages need. It may change. */
 export { lastCheckpoint } from "./backup/place.js";
 export { holding } from "./chunks/ledger-source.js";
+export { SNAPSHOT_RANKING, snapshotStepsInParts } from "./snapshot/encode-snapshot.js";

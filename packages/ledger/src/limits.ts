@@ -41,8 +41,8 @@ export const NAME_BYTES_MAX = 1_024;
 export const SNAPSHOT_BYTES_MAX = 65_536 * MIB - 32;
 /** Snapshots are written and read in pieces of this size. One takes one or two milliseconds. */
 export const SNAPSHOT_PIECE_BYTES = MIB / 16;
-/** The most keys in one map of a snapshot. While a node sorts them, each takes 16 bytes. */
-export const SNAPSHOT_KEYS_MAX = 16_777_216;
+/** The most keys in one map of a snapshot. More keys would not fit into its length anyway. */
+export const SNAPSHOT_KEYS_MAX = 2 ** 31;
 /**
  * The most maps in one domain of a snapshot. A snapshot has all maps of the service, an entry only
  * those of one transaction.

@@ -2,7 +2,8 @@
  * One chunk file that a node writes. It writes in an order that leaves a readable file after any
  * crash (docs/spec/ledger.md §1.2).
  */
-import { committedChunkName, openChunkName } from "../chunks/chunk-name.js";
+import { type ChunkName, committedChunkName, openChunkName } from "../chunks/chunk-name.js";
+import { tableOffsetIn } from "../chunks/chunk-walk.js";
 import { Positions } from "../chunks/positions.js";
 import { assert, LedgerError } from "../errors.js";
 import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
@@ -15,12 +16,17 @@ export interface ChunkContext {
   readonly stats: { syncs: number; writes: number; directorySyncs: number };
 }
 
+export const UNMEASURED = -1;
+
 export class Chunk {
   readonly #context: ChunkContext;
   readonly first: number;
   #name: string;
   #last: number;
-  /** The end of the last entry. The next entry or the positions table starts here. */
+  /**
+   * The end of the last entry. The next entry or the positions table starts here. It is
+   * `UNMEASURED` in a committed chunk that nobody has opened yet.
+   */
   #end: number;
   #committed: boolean;
   /** `undefined` if the chunk is finished. The table is then in the file. */
@@ -236,6 +242,7 @@ export class Chunk {
    * @throws {LedgerError} `corrupt` when the positions table is invalid.
    */
   async read(from: number, to: number, bytesMax: number): Promise<Uint8Array[]> {
+    if (this.#end === UNMEASURED) this.#end = await this.#measure();
     const last = Math.min(to, this.#last, from + READ_ENTRIES_MAX - 1);
     const next = Math.min(last + 1, this.#last);
     const end = this.#end;
@@ -257,6 +264,15 @@ export class Chunk {
     return entries;
   }
 
+  #measure(): Promise<number> {
+    const name = { name: this.#name, first: this.first, last: this.#last };
+    return withFile(this.#context.disk, this.path, async (file) => {
+      const tableOffset = await tableOffsetOf(file);
+      lastInFinished(name, tableOffset, await file.size());
+      return tableOffset;
+    });
+  }
+
   #read(position: number, length: number): Promise<Uint8Array> {
     return withFile(this.#context.disk, this.path, (file) => file.read(position, length));
   }
@@ -273,6 +289,25 @@ export class Chunk {
     this.#file ??= await this.#context.disk.open(this.path, "write", true);
     return this.#file;
   }
+}
+
+/** Where the positions table of a chunk begins. It is 0 in an open chunk. */
+export async function tableOffsetOf(file: DiskFile): Promise<number> {
+  const header = await file.read(0, CHUNK_HEADER_BYTES);
+  return header.length < CHUNK_HEADER_BYTES ? 0 : tableOffsetIn(header);
+}
+
+/**
+ * Checks a finished chunk by the size and offset of its table. Its entries are checked when they
+ * are read.
+ * @returns its last entry. @throws {LedgerError} `corrupt`.
+ */
+export function lastInFinished(name: Omit<ChunkName, "committed">, tableOffset: number, size: number): number {
+  const count = (size - tableOffset) / POSITION_BYTES;
+  const last = name.first + count - 1;
+  const fits = tableOffset > CHUNK_HEADER_BYTES && tableOffset < size && Number.isSafeInteger(count);
+  if (fits && (name.last ?? last) === last) return last;
+  throw new LedgerError("corrupt", `the positions table of ${name.name} does not match the size or name of the file`);
 }
 
 /** How many bytes `renew` holds in memory. */

@@ -4,17 +4,17 @@
  */
 import { type Seqno, seqno } from "@sealane/wire";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
-import { tableOffsetIn } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
-import { CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
-import { Chunk, type ChunkContext } from "./chunk.js";
+import { Chunk, type ChunkContext, lastInFinished, tableOffsetOf, UNMEASURED } from "./chunk.js";
 import type { Disk, DiskFile } from "./disk.js";
 import { guarded, withFile } from "./disk.js";
 import { FileLedger, QUEUE_BYTES_MAX_DEFAULT } from "./file-ledger.js";
 import { scanOpenChunk } from "./repair.js";
 
 const OPEN = "open the ledger";
+/** The newest files are always opened, because a copy that was cut short ends among them. */
+const OPENED_MIN = 16;
 
 export interface OpenLedgerOptions {
   /**
@@ -35,6 +35,11 @@ export interface OpenLedgerOptions {
    * starts with entry 1.
    */
   readonly snapshot?: Seqno;
+  /**
+   * @internal The caller needs no entry before this one now. So older committed chunks are known by
+   * their names until somebody reads them, because a long ledger has thousands.
+   */
+  readonly neededFrom?: number | undefined;
   /** How many bytes may wait to be written. Default 64 MiB. */
   readonly queueBytesMax?: number;
   /** How many bytes of recent entries stay in memory for readers. Default 4 MiB. */
@@ -61,6 +66,8 @@ export interface FoundLedger {
   readonly lastSeqno: Seqno;
   /** The entries from seqno `from` on. */
   entriesFrom(from: Seqno): AsyncIterable<Uint8Array>;
+  /** @internal One of its entries. */
+  entryAt(at: Seqno): Promise<Uint8Array | undefined>;
   /** Repairs the ledger and opens it for writing. @throws {LedgerError} `storage-failed`. */
   open(): Promise<OpenedLedger>;
 }
@@ -104,11 +111,11 @@ export async function inspectLedger(
   directory: string,
   options: OpenLedgerOptions = {},
 ): Promise<FoundLedger> {
-  const { durable = 0, isIntact = () => true, snapshot = seqno(0) } = options;
+  const { durable = 0, isIntact = () => true, snapshot = seqno(0), neededFrom = 0 } = options;
   const { queueBytesMax = QUEUE_BYTES_MAX_DEFAULT, tailBytesMax } = options;
   const context: ChunkContext = { disk, directory, stats: { syncs: 0, writes: 0, directorySyncs: 0 } };
   const found = await guarded(OPEN, async () =>
-    findChunks(context, parseChunkNames(await disk.list(directory)), { durable, isIntact, snapshot }),
+    findChunks(context, parseChunkNames(await disk.list(directory)), { durable, isIntact, snapshot }, neededFrom),
   );
   const chunks = found.flatMap(({ chunk }) => chunk ?? []);
   const storageOf = (): FileLedger => {
@@ -138,6 +145,7 @@ export async function inspectLedger(
     firstSeqno,
     lastSeqno,
     entriesFrom: (from) => readFrom(reader, from, chunks.length === 0 ? seqno(0) : lastSeqno),
+    entryAt: async (at) => (await reader.read(at, at))[0],
     open: () => guarded(OPEN, open),
   };
 }
@@ -165,6 +173,7 @@ async function findChunks(
   context: ChunkContext,
   names: readonly ChunkName[],
   repair: RepairOptions,
+  neededFrom: number,
 ): Promise<FoundChunk[]> {
   const found: FoundChunk[] = [];
   for (const [index, name] of names.entries()) {
@@ -174,6 +183,11 @@ async function findChunks(
         "corrupt",
         `${name.name} does not follow ${previous.name}, which ends with entry ${previous.last}`,
       );
+    }
+    const { last = neededFrom, committed } = name;
+    if (committed && last < neededFrom && index < names.length - OPENED_MIN) {
+      found.push({ chunk: new Chunk(context, { ...name, last, end: UNMEASURED }) });
+      continue;
     }
     const find = (file: DiskFile) => findChunk(context, name, file, index === names.length - 1, repair);
     found.push(await withFile(context.disk, `${context.directory}/${name.name}`, find));
@@ -192,9 +206,9 @@ async function findChunk(
   repair: RepairOptions,
 ): Promise<FoundChunk> {
   const size = await file.size();
-  const header = await file.read(0, CHUNK_HEADER_BYTES);
-  const tableOffset = header.length < CHUNK_HEADER_BYTES ? 0 : tableOffsetIn(header);
-  if (tableOffset !== 0) return { chunk: finishedChunk(context, name, tableOffset, size) };
+  const tableOffset = await tableOffsetOf(file);
+  if (tableOffset !== 0)
+    return { chunk: new Chunk(context, { ...name, last: lastInFinished(name, tableOffset, size), end: tableOffset }) };
 
   if (name.last !== undefined || !isLast)
     throw new LedgerError(
@@ -217,18 +231,4 @@ async function findChunk(
     if (ends) await chunk.finish();
   };
   return { chunk, tornBytes: size - end, repair: mend };
-}
-
-/**
- * Checks a finished chunk by the size and offset of its table. Its entries are checked when they
- * are read.
- */
-function finishedChunk(context: ChunkContext, name: ChunkName, tableOffset: number, size: number): Chunk {
-  const count = (size - tableOffset) / POSITION_BYTES;
-  const last = name.first + count - 1;
-  const fits = tableOffset > CHUNK_HEADER_BYTES && tableOffset < size && Number.isSafeInteger(count);
-  if (!fits || (name.last !== undefined && name.last !== last)) {
-    throw new LedgerError("corrupt", `the positions table of ${name.name} does not match the size or name of the file`);
-  }
-  return new Chunk(context, { ...name, last, end: tableOffset });
 }

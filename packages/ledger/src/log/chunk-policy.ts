@@ -5,10 +5,16 @@
  */
 import { CHUNK_BYTES_MAX, FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
 
+/** `totalBytes` after the last committed entry, and at the start of its chunk. */
+export interface CommittedBytes {
+  readonly total: number;
+  readonly beforeChunk: number;
+}
+
 export class ChunkPolicy {
   readonly #chunkBytes: number;
   /** The size of all entries since this object was made. Only differences matter. */
-  #totalBytes = 0;
+  #totalBytes: number;
   /**
    * Where chunks ended. A flag of entry `seqno` ended the chunk, when `#totalBytes` was `total`.
    * The first element is the start or the last committed end.
@@ -19,18 +25,24 @@ export class ChunkPolicy {
   #sizesAfter: number;
 
   /** @param start - The seqno before the first entry. */
-  constructor(chunkBytes: number, start = 0) {
+  constructor(chunkBytes: number, start = 0, bytes: CommittedBytes = { total: 0, beforeChunk: 0 }) {
     if (!Number.isSafeInteger(chunkBytes) || chunkBytes < 1 || chunkBytes > CHUNK_BYTES_MAX) {
       throw new RangeError(`chunkBytes must be from 1 to ${CHUNK_BYTES_MAX}, not ${chunkBytes}`);
     }
     this.#chunkBytes = chunkBytes;
-    this.#ends = [{ seqno: start, total: 0 }];
+    this.#totalBytes = bytes.total;
+    this.#ends = [{ seqno: start, total: bytes.beforeChunk }];
     this.#sizesAfter = start;
   }
 
   /** Only the difference between two values means something. */
   get totalBytes(): number {
     return this.#totalBytes;
+  }
+
+  get committedBytes(): CommittedBytes {
+    const total = this.#sizes.reduce((left, bytes) => left - bytes, this.#totalBytes);
+    return { total, beforeChunk: this.#ends[0]?.total ?? 0 };
   }
 
   /** Whether the next signature should have the flag "chunk ends after me". */

@@ -20,7 +20,7 @@ import { CHUNK_BYTES_DEFAULT, FLAG_CHUNK_ENDS_AFTER } from "../limits.js";
 import { baseTree, type LedgerBase } from "../snapshot/snapshot-base.js";
 import { ViewStarts } from "../snapshot/view-starts.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
-import { ChunkPolicy } from "./chunk-policy.js";
+import { ChunkPolicy, type CommittedBytes } from "./chunk-policy.js";
 import { Slabs } from "./slabs.js";
 
 /** Memory for committed entries, so that backups that lag a little need no file access. */
@@ -112,10 +112,10 @@ export class Ledger {
     this.#serviceCertificate = serviceCertificate ?? (() => undefined);
     this.#retainBytes = retainBytes;
     this.#checker = new SignatureChecker(suite);
-    // Only committed entries are in snapshots, and a chunk ends at each snapshot.
+    // Only committed entries are in snapshots.
     this.#committedSeqno = base?.seqno ?? 0;
     this.#slabs = new Slabs(this.#committedSeqno);
-    this.#chunks = new ChunkPolicy(chunkBytes ?? CHUNK_BYTES_DEFAULT, this.#committedSeqno);
+    this.#chunks = new ChunkPolicy(chunkBytes ?? CHUNK_BYTES_DEFAULT, this.#committedSeqno, base?.bytes);
     this.#tree = base === undefined ? new MerkleTree(suite) : baseTree(suite, base);
     this.#tree.flush(this.#committedSeqno);
     this.#views = ViewStarts.of(base?.viewHistory ?? []);
@@ -147,6 +147,11 @@ export class Ledger {
    */
   get totalBytes(): number {
     return this.#chunks.totalBytes;
+  }
+
+  /** @internal With this in its `base`, another ledger ends its chunks as this one would. */
+  get committedBytes(): CommittedBytes {
+    return this.#chunks.committedBytes;
   }
 
   /** Returns the Merkle root over all entries, 32 bytes. The next signature would sign it. */

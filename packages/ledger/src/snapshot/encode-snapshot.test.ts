@@ -20,7 +20,11 @@ test.each<[string, Partial<SnapshotInput>, string]>([
   ["a repeated key", { maps: [{ ...map, entries: [entry, { ...entry, writtenAt: 1 }] }] }, "bad-map"],
   ["a map name that is too long", { maps: [{ ...map, name: "x".repeat(NAME_BYTES_MAX + 1) }] }, "too-large"],
   ["a state above the limit of AES-GCM", { maps: [{ ...map, entries: large }] }, "too-large"],
-  ["a map with too many keys", { maps: [{ ...map, entries: new Array(SNAPSHOT_KEYS_MAX + 1) }] }, "too-large"],
+  [
+    "a map with too many keys",
+    { maps: [{ ...map, entries: { at: () => entry, length: SNAPSHOT_KEYS_MAX + 1 } }] },
+    "too-large",
+  ],
   ["too many views", { viewHistory: new Array(1_048_577).fill(1) }, "too-large"],
 ])("refuses %s", (_, change, code) => {
   expect(codeOf(() => encodeSnapshot(suite, secrets, { ...good, ...change }))).toBe(code);

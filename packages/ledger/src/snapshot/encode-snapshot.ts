@@ -27,11 +27,13 @@ import {
   PUBLIC_OFFSET,
   SNAPSHOT_BYTES_MAX,
   SNAPSHOT_MAPS_MAX,
-  SNAPSHOT_PIECE_BYTES,
   VIEWS_MAX,
 } from "../limits.js";
-import { padded, SNAPSHOT_IV_VIEW, SNAPSHOT_TYPE, type SnapshotMapState } from "./layout.js";
+import { keyRank } from "./key-order.js";
+import { padded, SNAPSHOT_IV_VIEW, SNAPSHOT_TYPE, type SnapshotEntries, type SnapshotMapState } from "./layout.js";
+import type { SnapshotStart } from "./read-domain.js";
 import { SortedEntries } from "./sorted-entries.js";
+import { Domain, type SortedMap } from "./write-domain.js";
 
 const VERSION = 1;
 /**
@@ -39,10 +41,6 @@ const VERSION = 1;
  * history.
  */
 const PUBLIC_HEADER_BYTES = 1 + 8 + 8 + 8 + DIGEST_BYTES + 8;
-/** Name length, seqno of the last change, and length of the state. */
-const MAP_HEADER_BYTES = 3 * 8;
-/** Key length, value length and seqno of the write. */
-const KEY_HEADER_BYTES = 3 * 8;
 
 export interface SnapshotInput {
   /** The seqno of a committed signature entry. */
@@ -110,21 +108,68 @@ export function* snapshotSteps(
       viewHistory: input.viewHistory,
       maps: indexedMaps(input.maps),
     };
-    return withBytes(yield* encodedSteps(suite, secrets, read), input, () => encodeSnapshot(suite, secrets, read));
+    const digest = yield* encodedSteps(suite, secrets, read, sortWhole(read.maps));
+    return withBytes(digest, input, () => encodeSnapshot(suite, secrets, read));
   } finally {
     input.release?.();
   }
 }
 
+/** A map that may be larger than memory. */
+interface MapInParts extends Pick<SortedMap, "name" | "changedAt" | "length" | "bytes"> {
+  /** Each part has higher ranks than the one before it. Undefined is a pause. */
+  parts(): Iterable<SnapshotEntries | undefined>;
+}
+
+/** What the owner of a state needs to divide its maps into parts. */
+export const SNAPSHOT_RANKING = {
+  rankOf: keyRank,
+  bytesOf: (key: Uint8Array, value: Uint8Array): number => padded(key.length) + padded(value.length),
+};
+
+/**
+ * Like `snapshotSteps`, and with the same bytes. It holds only one part of a map at a time.
+ * @param maps - The steps that divide the maps by `SNAPSHOT_RANKING`.
+ */
+export function snapshotStepsInParts(
+  suite: CryptoSuite,
+  secrets: LedgerSecrets,
+  start: SnapshotStart,
+  maps: Steps<readonly MapInParts[]>,
+): Generator<Uint8Array | undefined, SnapshotDigest, undefined> {
+  return encodedSteps(suite, secrets, start, sortEachPart(maps));
+}
+
+type Steps<T> = Generator<undefined, T, undefined>;
+
+function* sortWhole(states: Iterable<SnapshotMapState>): Steps<SortedMap[]> {
+  const maps: SortedMap[] = [];
+  for (const { name, changedAt, entries } of states) {
+    const sorted = yield* SortedEntries.sort(entries, name);
+    maps.push({ name, changedAt, length: sorted.length, bytes: sorted.bytes, parts: () => [sorted] });
+  }
+  return maps;
+}
+
+function* sortEachPart(maps: Steps<readonly MapInParts[]>): Steps<SortedMap[]> {
+  return (yield* maps).map((map) => ({
+    ...map,
+    *parts() {
+      for (const part of map.parts()) yield part && (yield* SortedEntries.sort(part, map.name));
+    },
+  }));
+}
+
 function* encodedSteps(
   suite: CryptoSuite,
   secrets: LedgerSecrets,
-  input: SnapshotInput,
+  input: SnapshotStart,
+  sorting: Steps<SortedMap[]>,
 ): Generator<Uint8Array | undefined, SnapshotDigest, undefined> {
   checkInput(input);
   const { seqno } = input;
   const { key } = secrets.keyFor(seqno);
-  const maps = yield* readMaps(input.maps);
+  const maps = inOrder(yield* sorting);
   const publicPart = new Domain(publicHeader(input));
   const privatePart = new Domain(new Uint8Array(0));
   for (const map of maps) (isPublicMap(map.name) ? publicPart : privatePart).add(map);
@@ -141,11 +186,11 @@ function* encodedSteps(
   const streams = streamsOf(suite);
   const sealing = streams.sealingStream(key, iv.target);
   for (const piece of publicPart.pieces()) {
-    sealing.authenticate(piece);
+    if (piece !== undefined) sealing.authenticate(piece);
     yield undefined;
   }
   for (const piece of privatePart.pieces()) {
-    sealing.update(piece);
+    if (piece !== undefined) sealing.update(piece);
     yield undefined;
   }
   const tag = sealing.finish();
@@ -156,20 +201,20 @@ function* encodedSteps(
   hash.update(start);
   yield start;
   for (const piece of publicPart.pieces()) {
-    again.authenticate(piece);
-    hash.update(piece);
-    yield piece.slice();
+    if (piece !== undefined) again.authenticate(piece);
+    if (piece !== undefined) hash.update(piece);
+    yield piece?.slice();
   }
   for (const piece of privatePart.pieces()) {
-    const ciphertext = again.update(piece);
-    hash.update(ciphertext);
+    const ciphertext = piece && again.update(piece);
+    if (ciphertext !== undefined) hash.update(ciphertext);
     yield ciphertext;
   }
   assert(equalBytes(again.finish(), tag), "the state does not change while it is encoded");
   return { seqno, digest: hash.digest() };
 }
 
-function checkInput({ seqno, leaf, viewHistory }: SnapshotInput): void {
+function checkInput({ seqno, leaf, viewHistory }: SnapshotStart): void {
   if (!Number.isSafeInteger(seqno) || seqno < 1)
     throw new RangeError(`a snapshot needs a seqno of at least 1, not ${seqno}`);
   if (leaf.length !== DIGEST_BYTES) throw new RangeError(`a leaf has ${DIGEST_BYTES} bytes, not ${leaf.length}`);
@@ -186,28 +231,18 @@ function checkInput({ seqno, leaf, viewHistory }: SnapshotInput): void {
   if (viewHistory.length === 0) throw new RangeError("a snapshot needs at least one view");
 }
 
-interface ReadMap {
-  readonly name: string;
-  readonly nameBytes: Uint8Array;
-  readonly changedAt: number;
-  readonly entries: SortedEntries;
-}
-
-/** Reads the maps, and brings them and their keys into the order of the snapshot. */
-function* readMaps(states: Iterable<SnapshotMapState>): Generator<undefined, ReadMap[], undefined> {
-  const maps: ReadMap[] = [];
+/** Checks the names of the maps, and brings the maps into the order of the snapshot. */
+function inOrder(maps: SortedMap[]): SortedMap[] {
   const counts = { public: 0, private: 0 };
-  for (const { name, changedAt, entries } of states) {
-    const nameBytes = utf8(name);
-    checkMapName(name, nameBytes);
-    maps.push({ name, nameBytes, changedAt, entries: yield* SortedEntries.sort(entries, name) });
+  for (const { name } of maps) {
+    checkMapName(name, utf8(name));
     if (++counts[isPublicMap(name) ? "public" : "private"] > SNAPSHOT_MAPS_MAX)
       throw new LedgerError(
         "too-large",
         `a snapshot holds at most ${SNAPSHOT_MAPS_MAX} public and as many private maps`,
       );
   }
-  maps.sort((a, b) => compareBytes(a.nameBytes, b.nameBytes));
+  maps.sort((a, b) => compareBytes(utf8(a.name), utf8(b.name)));
   const twice = maps.find(({ name }, index) => maps[index + 1]?.name === name);
   if (twice !== undefined) throw new LedgerError("bad-map", `map ${twice.name} is repeated`);
   return maps;
@@ -225,7 +260,7 @@ function entryStart(total: number, tag: Uint8Array, iv: Uint8Array, publicBytes:
   return put.target;
 }
 
-function publicHeader({ seqno, leaf, viewHistory }: SnapshotInput): Uint8Array {
+function publicHeader({ seqno, leaf, viewHistory }: SnapshotStart): Uint8Array {
   const put = new FieldWriter(new Uint8Array(PUBLIC_HEADER_BYTES + 8 * viewHistory.length));
   put.u8(SNAPSHOT_TYPE);
   put.u64(seqno);
@@ -234,83 +269,4 @@ function publicHeader({ seqno, leaf, viewHistory }: SnapshotInput): Uint8Array {
   put.u64(8 * viewHistory.length);
   for (const start of viewHistory) put.u64(start);
   return put.target;
-}
-
-/** One of the two domains. It measures the plaintext and can produce it repeatedly. */
-class Domain {
-  readonly #header: Uint8Array;
-  readonly #maps: { readonly map: ReadMap; readonly stateBytes: number }[] = [];
-  /** The length of the whole domain. */
-  bytes: number;
-
-  constructor(header: Uint8Array) {
-    this.#header = header;
-    this.bytes = header.length;
-  }
-
-  /** Adds a map. Add them in the order of their names. */
-  add(map: ReadMap): void {
-    const { entries, nameBytes } = map;
-    const stateBytes = KEY_HEADER_BYTES * entries.length + entries.bytes;
-    this.#maps.push({ map, stateBytes });
-    this.bytes += MAP_HEADER_BYTES + nameBytes.length + stateBytes;
-  }
-
-  /**
-   * @returns Pieces of at most `SNAPSHOT_PIECE_BYTES`. Each one is borrowed until the next one. New
-   * memory for each piece would make V8 collect its whole heap more often.
-   */
-  *pieces(): Generator<Uint8Array, void, undefined> {
-    for (const part of this.#parts()) {
-      for (let start = 0; start < part.length; start += SNAPSHOT_PIECE_BYTES)
-        yield part.subarray(start, start + SNAPSHOT_PIECE_BYTES);
-      // This wipes the plaintext. The next part also needs these zeros, because it skips padding.
-      part.fill(0);
-    }
-  }
-
-  /**
-   * Yields parts that consist of whole fields. A value that is larger than a piece makes one large
-   * part.
-   */
-  *#parts(): Generator<Uint8Array, void, undefined> {
-    yield this.#header.slice();
-    const memory = new Uint8Array(Math.min(this.bytes, SNAPSHOT_PIECE_BYTES));
-    const partFor = (bytes: number) => new FieldWriter(bytes > memory.length ? new Uint8Array(bytes) : memory);
-    let put = partFor(0);
-    for (const { map, stateBytes } of this.#maps) {
-      const { entries, nameBytes, changedAt } = map;
-      const headerBytes = MAP_HEADER_BYTES + nameBytes.length;
-      if (headerBytes > put.room) {
-        yield put.written;
-        put = partFor(headerBytes);
-      }
-      put.blob(nameBytes);
-      put.u64(changedAt);
-      put.u64(stateBytes);
-      for (let place = 0; place < entries.length; place++) {
-        const { key, value, writtenAt } = entries.at(place);
-        const bytes = entryBytes(key, value);
-        if (bytes > put.room) {
-          yield put.written;
-          put = partFor(bytes);
-        }
-        putEntry(put, key, value, writtenAt);
-      }
-    }
-    yield put.written;
-  }
-}
-
-function entryBytes(key: Uint8Array, value: Uint8Array): number {
-  return KEY_HEADER_BYTES + padded(key.length) + padded(value.length);
-}
-
-function putEntry(put: FieldWriter, key: Uint8Array, value: Uint8Array, writtenAt: number): void {
-  put.blob(key);
-  put.skip(padded(key.length) - key.length);
-  put.u64(8 + value.length); // the length covers the seqno but not the padding
-  put.u64(writtenAt);
-  put.bytes(value);
-  put.skip(padded(value.length) - value.length);
 }

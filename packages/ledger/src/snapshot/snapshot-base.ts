@@ -12,6 +12,7 @@ import {
   TREE_TABLE,
 } from "../entry/signature-record.js";
 import { LedgerError } from "../errors.js";
+import type { CommittedBytes } from "../log/chunk-policy.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
 import type { DecodedSnapshot } from "./decode-snapshot.js";
 import { ViewStarts } from "./view-starts.js";
@@ -27,6 +28,8 @@ export interface LedgerBase {
   readonly tree: Uint8Array;
   /** The leaf of the entry at `seqno`, 32 bytes. */
   readonly leaf: Uint8Array;
+  /** @internal `Ledger.committedBytes` at `seqno`. A snapshot ends a chunk, so it needs none. */
+  readonly bytes?: CommittedBytes;
 }
 
 /**
