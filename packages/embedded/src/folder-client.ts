@@ -19,8 +19,8 @@ import { inTime } from "./in-time.js";
 import { untilMigrated } from "./migrated.js";
 import { removeTemporary } from "./temporary.js";
 
-/** Unless the program has set a limit, its own process may load a large ledger for this long. */
-const LOAD_MS_DEFAULT = 600_000;
+/** Unless the program has set a limit, its own process may build a page file for this long. */
+const LOAD_MS_DEFAULT = 3_600_000;
 /** However short the limit for calls is, the disk gets this long to take the last state. */
 const RELEASE_MS_MIN = 5_000;
 /** An `open` that has failed waits this long for the folder to be free, and then reports anyway. */

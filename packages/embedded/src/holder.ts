@@ -26,6 +26,7 @@ export interface HolderOptions {
   readonly isTemporary: boolean;
   /** Whether a folder without a ledger gets one. */
   readonly create: boolean;
+  readonly cacheBytes?: number | undefined;
   readonly observer: ((event: NodeEvent) => void) | undefined;
 }
 
@@ -61,9 +62,9 @@ export class Holder implements OwnHolder {
 
   /** @throws NodeError `data-dir-in-use` if another process is faster. */
   static async start(options: HolderOptions, signal: AbortSignal): Promise<Holder> {
-    const { folder, app, clock, isVisitor, isTemporary, create, observer } = options;
+    const { folder, app, clock, isVisitor, isTemporary, create, cacheBytes, observer } = options;
     const given = { dataDir: folder, app: app ?? (isVisitor ? "unknown" : undefined), naming, create, signal } as const;
-    const node = await startEmbeddedNode({ ...given, clock, isTemporary, ...(observer && { observer }) });
+    const node = await startEmbeddedNode({ ...given, clock, isTemporary, cacheBytes, ...(observer && { observer }) });
     const holder = new Holder(options, node);
     try {
       if (!isTemporary) await holder.#listen();

@@ -26,6 +26,11 @@ export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs
    * The time of a ledger never goes back, so never give a clock to one that you keep.
    */
   readonly clock?: (() => number | Date) | undefined;
+  /**
+   * How much of the state stays in memory while this process holds the folder. The rest is in a
+   * file. Default: 32 MiB.
+   */
+  readonly cacheBytes?: number | undefined;
   /** With false, a folder without a ledger gets none, and `open` fails with `no-ledger`. */
   readonly create?: boolean | undefined;
   /** Hears what the node does while this process holds the folder, such as why a handler failed. */
@@ -52,7 +57,7 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
     close(): Promise<void>;
   };
 
-const NAMES = ["app", "as", "checkpoints", "clock", "observer", "numbers", "timeoutMs", "headers", "gather"];
+const NAMES = "app as checkpoints clock cacheBytes observer numbers timeoutMs headers gather".split(" ");
 
 /**
  * Opens the ledger in a folder. If the folder has no ledger, this creates one. Several processes of
@@ -105,13 +110,14 @@ export async function openTemporary(options: TemporaryOptions = {}): Promise<Emb
 function checked(name: string, options: OpenOptions, names: readonly string[]) {
   const unknown = Object.keys(options).find((option) => !names.includes(option));
   if (unknown !== undefined) throw new TypeError(`${name} has no option "${unknown}". It has ${names.join(", ")}`);
-  const { app, as, checkpoints, clock, create = true, observer, visit = false, headers, ...rest } = options;
+  const { app, as, checkpoints, clock, cacheBytes, create = true, observer, visit = false, headers, ...rest } = options;
   if (app !== undefined && !Array.isArray(app?.routes)) throw new TypeError('"app" must come from `defineApp`');
   if (typeof create !== "boolean") throw new TypeError('"create" must be true or false');
   const named = as === undefined ? undefined : headersFor(as);
   const settings = { ...rest, urls: [], headers: named ? () => ({ ...headers?.(), ...named }) : headers };
   const time = { given: { clock, observer }, clock: clock === undefined ? undefined : checkedClock(clock) };
-  const holding = { app, ...time, isVisitor: visit, create, observer: observer && listener("observer", observer) };
+  const heard = observer && listener("observer", observer);
+  const holding = { app, ...time, isVisitor: visit, create, cacheBytes, observer: heard };
   return (folder: string, isTemporary: boolean) =>
     FolderClient.open(settings, { folder, isTemporary, ...holding }, checkpoints);
 }

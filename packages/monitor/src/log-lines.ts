@@ -85,6 +85,12 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       const message = `This node starts without the snapshot ${name}: ${why}.`;
       return { level: "warn", message, fields: { event: type, name } };
     }
+    case "rebuilding": {
+      const { type, why, map } = event;
+      const what = map === undefined ? "builds pages.cache from its ledger" : `reads all of "${map}" for its indexes`;
+      const message = `This node ${what}, because ${why}. A large state takes minutes.`;
+      return { level: map === undefined ? "warn" : "info", message, fields: { event: type, map } };
+    }
     case "skipped-ahead": {
       const { type, from, to } = event;
       const what = "This node was far behind, and continues from a snapshot";

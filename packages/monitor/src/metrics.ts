@@ -159,6 +159,7 @@ function gaugesOf(reading: Reading): readonly GaugeValue[] {
   return [
     ...gaugeIf("backup_seqno", "The last entry of this node's newest backup.", backedUpSeqno),
     ...(vitals?.past === undefined ? [] : pastGauges(vitals.past, state?.nodeId)),
+    ...(vitals?.cache === undefined ? [] : cacheGauges(vitals.cache)),
     ...(disk === undefined ? [] : diskGauges(disk)),
     ...(backedUp === undefined ? [] : [backupGauge(backedUp)]),
     ...(state === undefined ? [] : stateGauges(state, vitals?.past?.late)),
@@ -215,6 +216,16 @@ function upgradeGauges({ formats, nodes, next, application }: UpgradeState): rea
       const labels = { node: id, release: release.release };
       return [["node_formats", "The newest formats that this node knows.", release.formats, labels]];
     }),
+  ];
+}
+
+function cacheGauges(cache: NonNullable<Vitals["cache"]>): readonly GaugeValue[] {
+  return [
+    ["state_bytes", "All pages of the state, in memory or in pages.cache.", cache.stateBytes],
+    ["cache_bytes", "The pages that are in memory.", cache.bytes],
+    ["cache_limit_bytes", "The size of the cache. Pages that the disk refuses exceed it.", cache.bytesMax],
+    ["cache_page_reads", "Pages that were read from pages.cache since the start.", cache.reads],
+    ["cache_page_writes", "Pages that were written to pages.cache since the start.", cache.writes],
   ];
 }
 

@@ -39,6 +39,7 @@ export const CHOOSERS = {
   heartbeat: "image",
   "read-lease": "image",
   "snapshot-every": "image",
+  "cache-mb": "image",
   "upgrade-after": "image",
   "replace-after": "image",
   "old-clients": "image",

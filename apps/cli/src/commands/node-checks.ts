@@ -21,6 +21,7 @@ export interface NodeFlags {
   readonly heartbeat?: number;
   readonly readLease?: number;
   readonly snapshotEvery?: number;
+  readonly cacheMb?: number;
   readonly upgradeAfter?: number;
   readonly replaceAfter?: number;
   readonly archive?: readonly string[];

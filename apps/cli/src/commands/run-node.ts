@@ -63,8 +63,13 @@ export function addNodeOptions(command: Command): Command {
     )
     .option(
       "--snapshot-every <n>",
-      `take a snapshot after this many entries or more; use the same number on all nodes (default: ${snapshotEvery})`,
+      `take a snapshot after about this many entries; use the same number on all nodes (default: ${snapshotEvery})`,
       wholeNumber(1, Number.MAX_SAFE_INTEGER),
+    )
+    .option(
+      "--cache-mb <n>",
+      "keep this many MiB of the state in memory (default: an eighth of the memory, from 64 to 1024)",
+      wholeNumber(1, 2 ** 20),
     )
     .option(
       "--upgrade-after <duration>",
@@ -302,6 +307,7 @@ function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "ser
     ...(flags.heartbeat !== undefined && { heartbeatMs: flags.heartbeat }),
     ...(flags.readLease !== undefined && { readLease: { clockDriftMax: flags.readLease / 100 } }),
     ...(flags.snapshotEvery !== undefined && { snapshotEvery: flags.snapshotEvery }),
+    ...(flags.cacheMb !== undefined && { cacheBytes: flags.cacheMb * 2 ** 20 }),
     ...(flags.upgradeAfter !== undefined && { upgradeAfterMs: flags.upgradeAfter }),
     ...(flags.replaceAfter !== undefined && { replaceAfterMs: flags.replaceAfter }),
     ...(flags.public === true && { public: true }),

@@ -88,6 +88,7 @@ export class Observation {
       case "removal-unconfirmed":
       case "web-certificate":
       case "snapshot-skipped":
+      case "rebuilding":
       case "skipped-ahead":
       case "problem":
       case "issuer":

@@ -66,6 +66,11 @@ export type Happening =
     }
   /** The node has started without one of its snapshots. */
   | { readonly type: "snapshot-skipped"; readonly name: string; readonly why: string }
+  /**
+   * The node builds its page file from the ledger, or goes through all of `map` for its indexes.
+   * This may take minutes, and loses nothing.
+   */
+  | { readonly type: "rebuilding"; readonly why: string; readonly map?: string }
   /** The node was far behind. It continues from a snapshot, and fetches these entries later. */
   | { readonly type: "skipped-ahead"; readonly from: number; readonly to: number }
   /**

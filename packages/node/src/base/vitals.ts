@@ -2,6 +2,7 @@
  * Numbers for the operator of one node. They stay in its process, because clients of an earlier
  * release would refuse new fields in `GET /node/state`.
  */
+import type { CacheState } from "@sealane/kv/internal";
 import type { NodeId } from "@sealane/wire";
 import type { PastState } from "@sealane/wire/api";
 
@@ -26,6 +27,8 @@ export interface Vitals {
   readonly ledgerAheadMs?: number;
   /** Which node holds which entries, as `GET /node/past` says it. */
   readonly past?: PastState;
+  /** The pages of the state. A node without a page file keeps all in memory, and has no numbers. */
+  readonly cache?: CacheState;
 }
 
 /** Something that a busy service can fill. docs/spec/bounds.md says what happens then. */

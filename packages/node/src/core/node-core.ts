@@ -49,6 +49,7 @@ import { Execution } from "./requests/execution.js";
 import { Forwarder } from "./requests/forwarder.js";
 import type { NodeParts } from "./requests/node-parts.js";
 import { reads } from "./requests/reads.js";
+import type { Checkpoints } from "./state/checkpoints.js";
 import { Machine } from "./state/machine.js";
 import { nodeInfos, serviceInfo } from "./state/tables.js";
 
@@ -186,6 +187,11 @@ export class NodeCore {
     return this.#log.replica;
   }
 
+  /** @internal The host lets it work after each turn. Undefined without a page file. */
+  get checkpoints(): Checkpoints | undefined {
+    return this.#log.state.checkpoints;
+  }
+
   /** Entries of the log that no `append` output has named yet, for tests. */
   get pendingAppends(): readonly LedgerEntry[] {
     return this.#log.pendingAppends;
@@ -256,7 +262,9 @@ export class NodeCore {
     const past = this.#holdings.state(this.#nowMs);
     const ledgerAheadMs = this.#parts.machine.ledgerAheadMs(this.#nowMs);
     const [behind, primaryCommit] = [this.#log.behind, this.#log.primaryCommit(this.#nowMs)];
-    return { queues: this.#features.queues, behind, primaryCommit, clockAheadMs, ledgerAheadMs, past };
+    const cache = this.checkpoints?.cache;
+    const vitals = { queues: this.#features.queues, behind, primaryCommit, clockAheadMs, ledgerAheadMs, past };
+    return { ...vitals, ...(cache && { cache }) };
   }
 
   state(nowMs: number): NodeState {

@@ -4,15 +4,17 @@
  */
 
 import { warningsOf } from "@sealane/attestation/policy";
+import { LostPageError } from "@sealane/kv/internal";
 import { type NodeId, seqno, view } from "@sealane/wire";
 import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
-import { FaultError } from "../base/errors.js";
+import { FaultError, unlessThrown } from "../base/errors.js";
 import type { Vitals } from "../base/vitals.js";
 import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
+import { NodePages, PAGES_FILE, unlessLostPage } from "./directory/page-storage.js";
 import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
@@ -23,6 +25,7 @@ import { Deferred } from "./shared/deferred.js";
 import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
 import type { NodeKeys } from "./shared/keyring.js";
 import type { Beginning, Site, Starter } from "./start/beginning.js";
+import { resume } from "./start/resume.js";
 import type { WithPeers } from "./with-peers.js";
 
 /**
@@ -31,7 +34,11 @@ import type { WithPeers } from "./with-peers.js";
  */
 const JOINING_PATIENCES = 3;
 
-interface Setup extends Omit<Site, "record" | "signal"> {
+/** A disk that loses pages more often than this within an hour stops the node. */
+const REBUILDS_MAX = 3;
+const HOUR_MS = 3_600_000;
+
+interface Setup extends Omit<Site, "record" | "signal" | "pages"> {
   /** Missing in an embedded ledger. */
   readonly peers?: WithPeers;
 }
@@ -61,10 +68,17 @@ export class LocalNode implements RunningNode {
   /** Set when the node writes to its directory that it was removed. */
   #notingRetired: Promise<void> | undefined;
   #stop: Promise<void> | undefined;
+  /** When the page file has lost a page. */
+  #lossesMs: number[] = [];
 
   private constructor(setup: Setup, ports: NodePorts) {
     const { signal } = this.#stopping;
-    this.#site = { ...setup, record: new NodeRecord(setup.dataDir, ports.whereabouts), signal };
+    const { dataDir, settings, keys, problems } = setup;
+    const pages =
+      dataDir.attestation === undefined
+        ? new NodePages(dataDir, settings.suite, keys.keyPair.privateKey, settings.cacheBytes, problems)
+        : undefined;
+    this.#site = { ...setup, record: new NodeRecord(dataDir, ports.whereabouts), pages, signal };
     this.#ports = ports;
     this.#peers = setup.peers;
     ({ nodeId: this.nodeId, nodeAddress: this.nodeAddress, apiAddress: this.apiAddress } = ports.whereabouts);
@@ -132,11 +146,11 @@ export class LocalNode implements RunningNode {
   }
 
   get upgrade(): UpgradeState | undefined {
-    return this.#host?.core.upgrade;
+    return unlessThrown(LostPageError, () => this.#host?.core.upgrade);
   }
 
   get vitals(): Vitals | undefined {
-    const vitals = this.#host?.core.vitals;
+    const vitals = unlessThrown(LostPageError, () => this.#host?.core.vitals);
     return vitals && { ...vitals, queues: [...vitals.queues, ...this.#ports.queues] };
   }
 
@@ -159,10 +173,43 @@ export class LocalNode implements RunningNode {
   }
 
   async #enter(way: Starter): Promise<void> {
-    const begun = await way(this.#site);
+    const begun = await this.#untilNoLoss(way);
     if ("core" in begun) return this.#takePart(begun);
     this.#asked = begun.serviceCertificate;
     this.#keepDirectory(begun.trusted.then((beginning) => this.#takePart(beginning))).catch(this.#fail);
+  }
+
+  /** A start that has found a page missing builds the file again at its next attempt. */
+  async #untilNoLoss(way: Starter): ReturnType<Starter> {
+    for (;;) {
+      try {
+        return await way(this.#site);
+      } catch (error) {
+        if (this.#site.pages?.lost === undefined || this.#site.signal.aborted) throw error;
+        this.#countLoss();
+      }
+    }
+  }
+
+  /** @throws NodeError `storage-failed` if the disk keeps losing pages. */
+  #countLoss(): void {
+    this.#lossesMs = [...this.#lossesMs.filter((atMs) => nowMs() - atMs < HOUR_MS), nowMs()];
+    if (this.#lossesMs.length <= REBUILDS_MAX) return;
+    const what = `${PAGES_FILE} in ${this.#site.dataDir.path} is damaged again and again: ${this.#site.pages?.lost}`;
+    throw new NodeError(
+      "storage-failed",
+      `${what}. The ledger does not depend on it. Check the disk, then start again.`,
+    );
+  }
+
+  /** To its clients and to the other nodes, this looks like a crash and a restart. */
+  async #rebuild(host: NodeHost): Promise<void> {
+    const { keyring } = host;
+    this.#host = undefined;
+    this.#asked = host.serviceCertificate;
+    await host.stop();
+    this.#countLoss();
+    await this.#enter((site) => resume(site, keyring));
   }
 
   async #takePart(beginning: Beginning): Promise<void> {
@@ -174,7 +221,10 @@ export class LocalNode implements RunningNode {
       await beginning.ledger.close();
       throw cause;
     }
-    const host = new NodeHost(this.#site, this.#ports, beginning, this.#fail);
+    const host: NodeHost = new NodeHost(this.#site, this.#ports, beginning, (error) => {
+      if (this.#site.pages?.lost === undefined || this.#stop !== undefined) this.#fail(error);
+      else this.#keepDirectory(this.#rebuild(host)).catch(this.#fail);
+    });
     this.#host = host;
     void host.ready.promise.then(this.#ready.resolve);
     void host.retired.promise.then(() => this.#noteRetired(host));
@@ -182,7 +232,7 @@ export class LocalNode implements RunningNode {
     if (peers !== undefined) {
       host.onFarBehind = (wanted) =>
         void this.#keepDirectory(this.#skipAhead(peers, host, beginning, wanted)).catch(this.#fail);
-      peers.watchForFirstRelease(host, settings.observer).catch(this.#fail);
+      peers.watchForFirstRelease(host, settings.observer).catch(unlessLostPage).catch(this.#fail);
       this.#catchUp(peers, host).catch(this.#fail);
     }
     const { type } = beginning.start;
@@ -268,10 +318,11 @@ export class LocalNode implements RunningNode {
     for (const awaited of [this.#ready, this.#retired]) {
       awaited.reject(error ?? new NodeError("aborted", "The node was stopped."));
     }
-    const results = await Promise.allSettled([this.#host?.stop(), this.#ports.close()]);
+    const results = await Promise.allSettled([this.#host?.stop(error !== undefined), this.#ports.close()]);
     // A start that has just ended may have left a joiner that waits.
     for (let seen: unknown; seen !== this.#starting; await seen) seen = this.#starting;
     await this.#site.record.settled;
+    this.#site.pages?.close();
     // The disk may be the very thing that has failed.
     results.push(...(await Promise.allSettled([this.#site.dataDir.release()])));
     const failed = results.find((result) => result.status === "rejected");

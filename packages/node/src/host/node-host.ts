@@ -10,7 +10,7 @@ import { pemEncode } from "@sealane/crypto";
 import type { Frame, FrameVerdict } from "@sealane/transport";
 import type { NodeState } from "@sealane/wire/api";
 import { SESSION_END } from "@sealane/wire/session";
-import { stopping } from "../base/errors.js";
+import { stopping, undecided } from "../base/errors.js";
 import { type Answer, type ClientConnection, type ClientRequest, refusal } from "../base/request.js";
 import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import type { Input } from "../core/input.js";
@@ -20,6 +20,8 @@ import { NOTHING_YET } from "../core/state/restart.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
+import { CheckpointKeeper } from "./directory/checkpoint-keeper.js";
+import { unlessLostPage } from "./directory/page-storage.js";
 import type { SnapshotFileOutput } from "./directory/snapshot-store.js";
 import { type Storage, storageOf } from "./directory/storage.js";
 import { issuerFollower } from "./issuer-keys.js";
@@ -36,6 +38,7 @@ import { ticker } from "./ticker.js";
 import { timeKeeper } from "./time-keeper.js";
 
 const WORK: Input = { type: "work" };
+const RESTARTS = "This node has found its page file damaged, and starts again.";
 
 export class NodeHost {
   readonly core: NodeCore;
@@ -53,10 +56,12 @@ export class NodeHost {
   readonly #issuers: ReadonlyMap<string, ReturnType<typeof issuerFollower>>;
   #keyring: Keyring;
   readonly #storage: Storage;
+  readonly #checkpoints: CheckpointKeeper | undefined;
+  #lastState: NodeState;
   readonly #snapshots: ReturnType<typeof snapshotEndpoint>;
   readonly #past: PastHost;
   readonly #pastEndpoint: ReturnType<typeof pastEndpoint>;
-  readonly #answers = new Map<number, (answer: Answer) => void>();
+  readonly #answers = new Map<number, { readonly resolve: (answer: Answer) => void; readonly isRead: boolean }>();
   #nextRequestId = 0;
   readonly #sessions = new Map<number, SessionLink>();
   #nextSession = 0;
@@ -68,17 +73,26 @@ export class NodeHost {
   #stopped = false;
   #left: Deferred<void> | undefined;
 
-  /** @param onFailed - Must stop this host at once, because the core must get no more input. */
+  /**
+   * @param onFailed - Must stop this host at once, because the core must get no more input. It also
+   * hears when a page is lost.
+   */
   constructor(site: Site, ports: NodePorts, beginning: Beginning, onFailed: (error: unknown) => void) {
-    const { core, keyring, start, ledger, snapshots } = beginning;
+    const { core, keyring, start, ledger, snapshots, state } = beginning;
     const { app, observer } = site.settings;
     this.core = core;
+    this.#lastState = state;
     this.#site = site;
     this.#ports = ports;
     this.#snapshotFiles = snapshots;
     this.#onFailed = onFailed;
     this.#keyring = keyring;
-    this.#ticker = ticker(() => this.handle({ type: "tick" }), site.settings.isEmbedded === true);
+    const { pages } = site;
+    const tick = (): void => this.handle({ type: "tick" });
+    this.#checkpoints = core.checkpoints && pages && new CheckpointKeeper(core.checkpoints, pages, tick);
+    // The core may be in the middle of a call.
+    if (pages !== undefined) pages.onLoss = () => queueMicrotask(() => this.#fail(pages.lost));
+    this.#ticker = ticker(tick, site.settings.isEmbedded === true);
     this.#time = timeKeeper({
       given: site.settings.clock,
       give: (input) => this.#give(input),
@@ -108,8 +122,15 @@ export class NodeHost {
     for (const follower of this.#issuers.values()) follower.follow(this.#stopping.signal).catch(this.#fail);
   }
 
+  /** A core that has stopped reads no more pages, because another one may have the file. */
   get state(): NodeState {
-    return this.core.state(nowMs());
+    if (this.#stopped) return this.#lastState;
+    try {
+      this.#lastState = this.core.state(nowMs());
+    } catch (error) {
+      if (!this.#hasLostPage) throw error;
+    }
+    return this.#lastState;
   }
 
   get keyring(): Keyring {
@@ -156,12 +177,16 @@ export class NodeHost {
 
   /** @throws RequestError if the snapshot does not exist, or cannot be sent now. */
   handleSnapshotRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
-    return this.#stopped ? Promise.resolve(refusal(stopping())) : this.#snapshots.handle(request);
+    return this.#unlessStopped(() => this.#snapshots.handle(request));
   }
 
   /** @throws RequestError unless a trusted node asks for entries that this one has. */
   handlePastRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
-    return this.#stopped ? Promise.resolve(refusal(stopping())) : this.#pastEndpoint.handle(request);
+    return this.#unlessStopped(() => this.#pastEndpoint.handle(request));
+  }
+
+  async #unlessStopped(answer: () => Promise<Answer | FileAnswer>): Promise<Answer | FileAnswer> {
+    return (this.#stopped ? undefined : await answer().catch(unlessLostPage)) ?? refusal(stopping());
   }
 
   /**
@@ -172,7 +197,7 @@ export class NodeHost {
     if (this.#stopped) return Promise.resolve(refusal(stopping()));
     const id = this.#nextRequestId++;
     return new Promise((resolve) => {
-      this.#answers.set(id, resolve);
+      this.#answers.set(id, { resolve, isRead: request.method === "GET" || request.method === "HEAD" });
       gone?.addEventListener("abort", () => {
         if (this.#answers.delete(id)) this.handle({ type: "gone", id });
       });
@@ -212,24 +237,35 @@ export class NodeHost {
 
   /**
    * Refuses new input, answers all waiting clients, and makes the decisions of the core durable.
+   * @param hasFailed - The state may be in the middle of a change, so it gets no checkpoint.
    */
-  async stop(): Promise<void> {
+  async stop(hasFailed = false): Promise<void> {
+    let isSound = false;
     if (!this.#stopped) {
       this.#stopping.abort();
-      const isSound = this.#endCore();
+      isSound = !this.#hasLostPage && this.#endCore();
       this.#stopped = true;
       this.#ticker.stop();
       this.#time.stop();
       // If the core failed, nobody knows the outcome of a request. Then the client gets no answer,
-      // and its connection closes.
-      if (isSound) for (const answer of this.#answers.values()) answer(refusal(stopping()));
+      // and its connection closes. Only after a lost page do the ports stay open.
+      for (const { resolve, isRead } of this.#answers.values())
+        if (isSound || this.#hasLostPage)
+          resolve(refusal(isSound || isRead ? stopping() : undecided(RESTARTS, undefined)));
       this.#answers.clear();
       for (const link of this.#sessions.values()) link.end(SESSION_END.stopping, "This node is stopping.");
     }
     this.#site.dataDir.room.end();
     await this.#past.stop();
     await this.#snapshotFiles.close();
+    await this.#checkpoints?.settled();
     await this.#storage.close();
+    if (isSound && !hasFailed && !this.#storage.hasFailed) await this.#checkpoints?.finish();
+  }
+
+  /** From then on, nothing that the core says can be trusted. */
+  get #hasLostPage(): boolean {
+    return this.#site.pages?.lost !== undefined;
   }
 
   /**
@@ -241,6 +277,7 @@ export class NodeHost {
       this.core.handle({ type: "stop" }, nowMs());
       this.core.handle({ type: "flush" }, nowMs());
       this.#carryOutAll();
+      this.#lastState = this.core.state(nowMs());
       return true;
     } catch (cause) {
       this.#site.problems.failed("answer its open requests while it stops", cause);
@@ -273,7 +310,9 @@ export class NodeHost {
       let timerMs = this.#time.now(this.core);
       for (; this.core.hasWork(timerMs); timerMs = this.#time.now(this.core)) this.core.handle(WORK, timerMs);
       this.core.handle({ type: "flush" }, timerMs);
-      this.#ticker.waitUntil(this.#carryOutAll());
+      const untilMs = this.#carryOutAll();
+      const checkpointMs = this.#checkpoints?.handleTurn(this.#storage.durableSeqno, timerMs) ?? untilMs;
+      this.#ticker.waitUntil(Math.min(untilMs, checkpointMs));
     } catch (error) {
       this.#fail(error);
     }
@@ -282,6 +321,7 @@ export class NodeHost {
   /** @returns the time at which the core wants the next input, if nothing happens before. */
   #carryOutAll(): number {
     for (let hasAnswered = false; ; ) {
+      if (this.#hasLostPage) throw new Error("the page file has lost a page");
       const output = this.core.pollOutput();
       if (output.type === "wait") return output.untilMs;
       if (!hasAnswered && (output.type === "respond" || output.type === "session-message")) {
@@ -341,7 +381,7 @@ export class NodeHost {
         for (const address of output.addresses) void this.#inquire(address);
         break;
       case "respond":
-        this.#answers.get(output.id)?.(output);
+        this.#answers.get(output.id)?.resolve(output);
         this.#answers.delete(output.id);
         break;
       case "session-message":

@@ -18,7 +18,6 @@ import { unsyncedDisk } from "./directory/unsynced-disk.js";
 import { LocalNode } from "./local-node.js";
 import { isOwnApp } from "./own-app.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
-import { nowMs } from "./shared/clock.js";
 import { type EncryptionPair, newEncryptionPair } from "./shared/encryption-keys.js";
 import { NodeError } from "./shared/errors.js";
 import { type NodeKeys, readService } from "./shared/keyring.js";
@@ -33,6 +32,8 @@ const NODE = { host: "127.0.0.1", port: 7001 };
 const API = { host: "127.0.0.1", port: 8001 };
 /** No other node waits for a heartbeat, and no other release has to be waited for. */
 const ALONE = { heartbeatMs: 1_000, upgradeAfterMs: 0 };
+/** The memory of the process belongs to the program, so the ledger takes little. */
+const CACHE_BYTES = 32 * 1024 * 1024;
 /** Nobody ever wraps a secret for a temporary ledger, because it has no member who could ask. */
 const NO_PAIR: EncryptionPair = { publicKey: "", privateKey: new Uint8Array() };
 /** With one of these, `survey` says what the folder is. */
@@ -41,6 +42,8 @@ const OF_A_NODE = /^(embedded\.json|node\.(private\.)?json|ledger$)/;
 const OF_A_START = /^(occupant.*|lock\..*|guests)$/;
 
 export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer" | "signal"> {
+  /** Default: 32 MiB. */
+  readonly cacheBytes?: number | undefined;
   /** With `unknown`, a folder of an application gets a stand-in without endpoints. */
   readonly app: App | "unknown" | undefined;
   /** Reads the name that a program gives its caller. It comes before those of the application. */
@@ -68,7 +71,8 @@ export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
  * `startNode`.
  */
 export async function startEmbeddedNode(options: EmbeddedOptions): Promise<EmbeddedNode> {
-  const { naming, app: given, restoring, create = true, clock, isTemporary = false, ...rest } = options;
+  const { naming, app: given, restoring, create = true, clock, isTemporary = false, ...others } = options;
+  const rest = { ...others, cacheBytes: options.cacheBytes ?? CACHE_BYTES };
   if (typeof given === "object" && !isOwnApp(given))
     throw new TypeError('"app" must come from `defineApp` of the same copy of Sealane as `open`');
   const dataDir = new DataDir(options.dataDir, options.observer, undefined, isTemporary ? unsyncedDisk : undefined);
@@ -180,7 +184,7 @@ async function begin(
   if (held.keyring === undefined) throw hasPeers(dataDir);
   const beginning = await resume(site, held.keyring);
   try {
-    const { nodes } = beginning.core.state(nowMs());
+    const { nodes } = beginning.state;
     if (nodes.some(({ id, status }) => id !== keys.id && status === "trusted")) throw hasPeers(dataDir);
     if (!isStandIn && "replay" in beginning.start)
       requireMigrations(dataDir, beginning.start.replay.state.store.read("latest"), app);

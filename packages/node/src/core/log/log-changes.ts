@@ -11,6 +11,7 @@ import { touchesNodes } from "../state/tables.js";
 import type { LogListeners } from "./log-output.js";
 import { Misfits } from "./misfits.js";
 import type { PendingAppends } from "./pending-appends.js";
+import { snapshotStepsAt } from "./snapshot-steps.js";
 import type { Snapshots } from "./snapshots.js";
 import { UncommittedBytes } from "./uncommitted-bytes.js";
 
@@ -111,10 +112,9 @@ export class LogChanges {
 
   /** A snapshot needs the state right at the end of a chunk, so the commit stops there. */
   #captureSnapshots(to: Seqno): void {
-    for (let at = this.#snapshots.takeChunkEnd(to); at !== undefined; at = this.#snapshots.takeChunkEnd(to)) {
-      this.#state.compact(at);
-      if (!this.#snapshots.wantsState(at)) continue;
-      this.#snapshots.capture(this.#state.secrets.current, this.#state.snapshotInput(at));
+    for (let end = this.#snapshots.takeChunkEnd(to); end !== undefined; end = this.#snapshots.takeChunkEnd(to)) {
+      this.#state.compact(end.seqno);
+      if (this.#snapshots.wantsState(end)) this.#snapshots.capture(end.seqno, snapshotStepsAt(this.#state, end.seqno));
     }
   }
 }

@@ -1,3 +1,4 @@
+import { snapshotSteps } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { bareLog } from "../../../test/core/bare-log.js";
@@ -68,7 +69,7 @@ it("a commit says whether it brings a configuration into force", () => {
 it("a node that was removed in the middle of a snapshot asks for no more turns", () => {
   const log = bareLog(new LoneCore().config);
   const state = { seqno: seqno(1), leaf: new Uint8Array(32), viewHistory: [1], maps: [] };
-  log.snapshots.capture(log.state.secrets.current, state);
+  log.snapshots.capture(state.seqno, snapshotSteps(log.state.suite, log.state.secrets.current, state));
   expect(log.waitUntilMs).toBe(0);
   log.handleRemoved();
   expect(log.waitUntilMs).toBe(Number.POSITIVE_INFINITY);

@@ -53,15 +53,15 @@ export class ReplicatedLog {
   #inputMs = 0;
 
   constructor(config: LogConfig, parts: LogListeners & { readonly machine: Machine }, nowMs: number) {
-    const { start, id, suite } = config;
+    const { start, id } = config;
     this.#config = config;
     ({ machine: this.#machine, outputs: this.#outputs, tell: this.#tell } = parts);
     this.state = "replay" in start ? start.replay.state : new LogState(config);
     this.#signing = new SigningPolicy(config.signing);
     this.#services = new KnownServices(config);
     this.#certificate = new OwnCertificate(config, this.#services, this.#outputs);
-    const begunFrom = "replay" in start ? start.replay.startedAt : undefined;
-    this.snapshots = new Snapshots(suite, this.state, parts, config.snapshotEvery, begunFrom);
+    const begunFrom = "replay" in start ? start.replay.snapshotSeqno : undefined;
+    this.snapshots = new Snapshots(this.state, parts, config.snapshotEvery, begunFrom);
     this.#changes = new LogChanges(this.state, this.snapshots, this.#pending, parts);
     this.replica = openReplica(config, nowMs, {
       take: (entry, from) => this.#take(entry, from),

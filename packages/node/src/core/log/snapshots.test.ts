@@ -2,7 +2,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { Store } from "@sealane/kv";
 import { LedgerSecrets } from "@sealane/ledger";
 import { FLAG_CHUNK_ENDS_AFTER, type LedgerEntry } from "@sealane/ledger/append";
-import { snapshotEvidence } from "@sealane/ledger/snapshot";
+import { snapshotEvidence, snapshotSteps } from "@sealane/ledger/snapshot";
 import { concatBytes, type Seqno, seqno, utf8, view, type WriteSet } from "@sealane/wire";
 import { expect, it } from "vitest";
 import { outputsOf } from "../../../test/outputs-of.js";
@@ -21,7 +21,8 @@ class World {
   readonly store = new Store();
   readonly queue = new OutputQueue<SnapshotOutput | LogEvent>(true);
   readonly listeners = { outputs: this.queue, tell: (event: LogEvent) => this.queue.push(event) };
-  readonly snapshots = new Snapshots(suite, { store: this.store, isWorthSnapshot: true }, this.listeners, 8);
+  readonly state = { store: this.store, isWorthSnapshot: true, bytesSinceSnapshot: 0 };
+  readonly snapshots = new Snapshots(this.state, this.listeners, 8);
   /** What the host has stored, by the seqno of the snapshot. */
   readonly files = new Map<number, Uint8Array>();
   /** Why the host cannot store anything. */
@@ -48,14 +49,16 @@ class World {
 
   commit(to: number): void {
     for (
-      let at = this.snapshots.takeChunkEnd(seqno(to));
-      at !== undefined;
-      at = this.snapshots.takeChunkEnd(seqno(to))
+      let end = this.snapshots.takeChunkEnd(seqno(to));
+      end !== undefined;
+      end = this.snapshots.takeChunkEnd(seqno(to))
     ) {
+      const at = end.seqno;
       this.store.compact(at);
-      if (!this.snapshots.wantsState(at)) continue;
+      if (!this.snapshots.wantsState(end)) continue;
       const state = this.store.keepCommitted();
-      this.snapshots.capture(secrets, { seqno: at, leaf: new Uint8Array(32), viewHistory: this.viewHistory, ...state });
+      const input = { seqno: at, leaf: new Uint8Array(32), viewHistory: this.viewHistory, ...state };
+      this.snapshots.capture(at, snapshotSteps(suite, secrets, input));
     }
     this.store.compact(seqno(to));
     this.turns();

@@ -2,8 +2,8 @@
  * Takes the node's snapshots (docs/spec/ledger.md §10.3).
  *
  * A snapshot holds the state at a committed signature that ends a chunk. The next one is due after
- * `snapshotEvery` entries, if the ledger has grown enough for the size of the state
- * (`SnapshotSpacing`). The same state gives the same bytes, so every node takes its own snapshots.
+ * `snapshotEvery` entries, or fewer large ones, if the ledger has grown enough for the size of the
+ * state (`SnapshotSpacing`). The same state gives the same bytes, so every node takes its own.
  * The primary writes the digest of its snapshot to the ledger, as evidence. A node keeps its own
  * snapshot if it has the same digest, and drops it otherwise.
  *
@@ -16,20 +16,20 @@
  * the node still computes the digest, since the other nodes need the evidence. If a state does not
  * fit into a snapshot, the node waits for twice as many entries before each new attempt.
  */
-import type { CryptoSuite } from "@sealane/crypto";
-import { LedgerError, type LedgerSecrets } from "@sealane/ledger";
+import { LedgerError } from "@sealane/ledger";
 import { FLAG_CHUNK_ENDS_AFTER, type LedgerEntry } from "@sealane/ledger/append";
-import { type SnapshotDigest, type SnapshotInput, snapshotSteps } from "@sealane/ledger/snapshot";
+import type { SnapshotDigest } from "@sealane/ledger/snapshot";
 import { hex, type Seqno, seqno, type TxId } from "@sealane/wire";
 import type { SnapshotProblem } from "../../base/events.js";
 import { SINGLE } from "../../base/tables.js";
 import type { LogState } from "../state/log-state.js";
 import { snapshotEvidences } from "../state/tables.js";
 import type { LogListeners } from "./log-output.js";
+import type { SnapshotSteps } from "./snapshot-steps.js";
 
 type Phase =
   | { readonly type: "idle" }
-  | { readonly type: "encoding"; readonly seqno: Seqno; readonly steps: ReturnType<typeof snapshotSteps> }
+  | { readonly type: "encoding"; readonly seqno: Seqno; readonly steps: SnapshotSteps }
   /** The ledger has no evidence yet. */
   | ({ readonly type: "encoded" } & SnapshotDigest)
   /** The ledger has the evidence, but it is not committed. */
@@ -48,9 +48,27 @@ export const SNAPSHOT_STEP_MS = 4;
 /** So many first steps do not wait. They are enough for a state of about 1 MB. */
 export const QUICK_STEPS = 64;
 
+/** This many bytes of ledger count as much as an entry, because one entry can hold many writes. */
+export const BYTES_PER_ENTRY = 4_096;
+/**
+ * A program that opens a large folder for a few writes would begin a snapshot each time, and never
+ * finish it. So a node with such a state ends no chunk for a snapshot in its first entries.
+ */
+const LARGE_STATE_BYTES = 1024 * 1024;
+const FIRST_ENTRIES = 64;
+
+type State = Pick<LogState, "store" | "isWorthSnapshot" | "bytesSinceSnapshot">;
+
+/** An uncommitted signature that ends a chunk. */
+interface ChunkEnd {
+  readonly seqno: Seqno;
+  /** `bytesSinceSnapshot` there. */
+  readonly bytes: number;
+}
+
 export class Snapshots {
-  readonly #suite: CryptoSuite;
-  readonly #state: Pick<LogState, "store" | "isWorthSnapshot">;
+  readonly #state: State;
+  readonly #firstDue: number;
   /** The least number of entries between two snapshots; `Infinity` for no snapshots. */
   readonly #every: number;
   readonly #listeners: LogListeners;
@@ -62,11 +80,8 @@ export class Snapshots {
   #isStoring = false;
   /** Whether the host failed to write the file. The node then still computes the digest. */
   #isLost = false;
-  /**
-   * Uncommitted signatures that end a chunk, ascending. Those that came too soon for a snapshot are
-   * left out.
-   */
-  #chunkEnds: Seqno[] = [];
+  /** Ascending. Those that came too soon for a snapshot are left out. */
+  #chunkEnds: ChunkEnd[] = [];
   /** How many attempts in a row have failed. */
   #failures = 0;
   /** The first seqno at which the next attempt may begin. */
@@ -75,15 +90,9 @@ export class Snapshots {
   #problem: SnapshotProblem | undefined;
 
   /** @param last - The snapshot with which this node started; 0 without one. */
-  constructor(
-    suite: CryptoSuite,
-    state: Pick<LogState, "store" | "isWorthSnapshot">,
-    listeners: LogListeners,
-    every: number | undefined,
-    last = seqno(0),
-  ) {
-    this.#suite = suite;
+  constructor(state: State, listeners: LogListeners, every: number | undefined, last = seqno(0)) {
     this.#state = state;
+    this.#firstDue = state.store.latestBytes > LARGE_STATE_BYTES ? state.store.lastSeqno + FIRST_ENTRIES : 0;
     this.#listeners = listeners;
     this.#every = every ?? Number.POSITIVE_INFINITY;
     this.#last = last;
@@ -109,7 +118,8 @@ export class Snapshots {
     return (
       this.#phase.type === "idle" &&
       this.#state.isWorthSnapshot &&
-      this.#isFar(at, "latest") &&
+      at >= this.#firstDue &&
+      this.#isFar({ seqno: at, bytes: this.#state.bytesSinceSnapshot }, "latest") &&
       !this.#chunkEnds.some((end) => this.#isFar(end, "latest"))
     );
   }
@@ -117,11 +127,12 @@ export class Snapshots {
   /** Call this when the state has taken the entry. */
   handleAppend({ seqno: at, flags, isSignature }: LedgerEntry): void {
     const endsChunk = isSignature && (flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
-    if (endsChunk && this.#state.isWorthSnapshot) this.#chunkEnds.push(at);
+    if (!endsChunk || !this.#state.isWorthSnapshot) return;
+    this.#chunkEnds.push({ seqno: at, bytes: this.#state.bytesSinceSnapshot });
   }
 
   handleRollback(to: Seqno): void {
-    this.#chunkEnds = this.#chunkEnds.filter((end) => end <= to);
+    this.#chunkEnds = this.#chunkEnds.filter((end) => end.seqno <= to);
     if (this.#phase.type !== "evident" || this.#phase.evidence.seqno <= to) return;
     const { seqno: at, digest } = this.#phase;
     this.#phase = { type: "encoded", seqno: at, digest };
@@ -131,28 +142,28 @@ export class Snapshots {
    * Removes the next end of a chunk up to `to` from the list, and returns it. Commit exactly up to
    * it, then call `wantsState`.
    */
-  takeChunkEnd(to: Seqno): Seqno | undefined {
+  takeChunkEnd(to: Seqno): ChunkEnd | undefined {
     const [end] = this.#chunkEnds;
-    if (end === undefined || end > to) return undefined;
+    if (end === undefined || end.seqno > to) return undefined;
     this.#chunkEnds.shift();
     return end;
   }
 
   /**
-   * Whether to capture the committed state at `at`. All nodes decide the same, because they look
+   * Whether to capture the committed state at `end`. All nodes decide the same, because they look
    * only at the ledger up to there. There is one exception: a node that is catching up skips a
    * snapshot if the ledger already has evidence for a newer one.
    */
-  wantsState(at: Seqno): boolean {
-    return this.#phase.type === "idle" && this.#isFar(at, "committed") && this.#lastIn("latest") <= at;
+  wantsState(end: ChunkEnd): boolean {
+    return this.#phase.type === "idle" && this.#isFar(end, "committed") && this.#lastIn("latest") <= end.seqno;
   }
 
-  /** @param input - The committed state. Its maps are read later, and must not change. */
-  capture(secrets: LedgerSecrets, input: SnapshotInput): void {
+  /** @param steps - The first one keeps the committed state, which is at `at`. */
+  capture(at: Seqno, steps: SnapshotSteps): void {
     this.#isStoring = false;
     this.#isLost = false;
     this.#stepCount = 0;
-    this.#phase = { type: "encoding", seqno: input.seqno, steps: snapshotSteps(this.#suite, secrets, input) };
+    this.#phase = { type: "encoding", seqno: at, steps };
     this.#step();
   }
 
@@ -251,8 +262,8 @@ export class Snapshots {
     this.#listeners.outputs.observe?.({ type: "snapshot-failed", seqno: at, problem, message });
   }
 
-  #isFar(at: Seqno, state: "latest" | "committed"): boolean {
-    return at >= this.#notBefore && at - this.#lastIn(state) >= this.#every;
+  #isFar({ seqno: at, bytes }: ChunkEnd, state: "latest" | "committed"): boolean {
+    return at >= this.#notBefore && Math.max(at - this.#lastIn(state), bytes / BYTES_PER_ENTRY) >= this.#every;
   }
 
   #lastIn(state: "latest" | "committed"): Seqno {

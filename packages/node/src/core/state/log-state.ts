@@ -1,15 +1,18 @@
 /**
  * The state that the log's entries produce: the ledger with its Merkle tree, the maps, and the
- * ledger secrets. All three are in memory, and always at the same seqno.
+ * ledger secrets. All three are always at the same seqno.
  */
 import type { Entry } from "@sealane/consensus";
 import type { CryptoSuite } from "@sealane/crypto";
 import { type IndexedMap, Store } from "@sealane/kv";
+import type { PageFile } from "@sealane/kv/internal";
 import { type BuiltReceipt, type DecodedEntry, LedgerError, type LedgerSecret, receiptOf } from "@sealane/ledger";
 import { Ledger, type LedgerEntry, type ServiceSigner, splitEntries } from "@sealane/ledger/append";
 import type { SnapshotInput } from "@sealane/ledger/snapshot";
 import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type View, type WriteSet } from "@sealane/wire";
 import { SINGLE, serviceFormats } from "../../base/tables.js";
+import { encodeCarried } from "./carried.js";
+import { Checkpoints } from "./checkpoints.js";
 import { assertKnown, type Release, THIS_RELEASE } from "./formats.js";
 import { type EncryptionKey, KnownSecrets } from "./known-secrets.js";
 import { SnapshotSpacing } from "./snapshot-spacing.js";
@@ -43,6 +46,8 @@ export interface LogKeys {
   readonly encryption?: EncryptionKey;
   /** What this node tells the others that it runs. Default: this release, without a name. */
   readonly release?: Release;
+  /** @internal Where the state keeps its pages. Default: all of them stay in memory. */
+  readonly pages?: PageFile | undefined;
 }
 
 export class LogState {
@@ -50,7 +55,10 @@ export class LogState {
   readonly ledger: Ledger;
   readonly secrets: KnownSecrets;
   readonly writeIds: WriteIds;
-  readonly #suite: CryptoSuite;
+  /** @internal Undefined without a page file. */
+  readonly checkpoints: Checkpoints | undefined;
+  /** @internal */
+  readonly suite: CryptoSuite;
   readonly #release: Release;
   readonly #spacing: SnapshotSpacing;
   #nodes: readonly RecordedNode[] | undefined;
@@ -65,16 +73,17 @@ export class LogState {
    * @throws FaultError `release-too-old`.
    */
   constructor(
-    { suite, app, id, ledgerSecrets, encryption, release = THIS_RELEASE }: LogKeys,
+    { suite, app, id, ledgerSecrets, encryption, release = THIS_RELEASE, pages }: LogKeys,
     snapshot?: StartSnapshot,
   ) {
-    this.#suite = suite;
+    this.suite = suite;
     this.#release = release;
-    this.store = snapshot?.store ?? new Store(app?.indexedMaps);
+    const carried = snapshot?.carried;
+    this.store = snapshot?.store ?? new Store(app?.indexedMaps, pages);
     assertKnown(release, this.store.read("latest").map(serviceFormats).get(SINGLE));
-    this.#spacing = new SnapshotSpacing(this.store.latestBytes);
+    this.#spacing = new SnapshotSpacing(this.store.latestBytes, carried?.spacing);
     this.secrets = new KnownSecrets(suite, ledgerSecrets, { id, key: encryption });
-    this.writeIds = new WriteIds(suite, this.secrets.latest.key, snapshot?.base.seqno ?? seqno(0));
+    this.writeIds = new WriteIds(suite, this.secrets.latest.key, this.store.lastSeqno, carried?.writeIds);
     this.ledger = new Ledger({
       suite,
       secrets: this.secrets.current,
@@ -82,11 +91,18 @@ export class LogState {
       serviceCertificate: () => this.store.read("latest").map(serviceInfo).get(SINGLE)?.cert,
       ...(snapshot === undefined ? {} : { base: snapshot.base }),
     });
+    const { paged } = this.store;
+    this.checkpoints = paged && new Checkpoints(this.store, paged, (at) => this.#carriedAt(at));
   }
 
   /** Whether the ledger has grown enough since the last snapshot to be worth another one. */
   get isWorthSnapshot(): boolean {
     return this.#spacing.isWorthSnapshot(this.ledger.totalBytes);
+  }
+
+  /** How many bytes the ledger has grown since the evidence of the last snapshot. */
+  get bytesSinceSnapshot(): number {
+    return this.#spacing.growth(this.ledger.totalBytes);
   }
 
   /**
@@ -124,7 +140,7 @@ export class LogState {
     }
     const signed = this.secrets.decode(signature);
     return receiptOf(decoded, signed, {
-      suite: this.#suite,
+      suite: this.suite,
       secrets: this.secrets.current,
       serviceEndorsements: endorsementsSince(this.store.read("committed"), signed.seqno),
       ...(service && { service }),
@@ -137,7 +153,7 @@ export class LogState {
    */
   stamped(view: View, writeSet: WriteSet, now: number): Stamped {
     const entry = { view, seqno: seqno(this.ledger.lastSeqno + 1), writeSet };
-    return withStamp(this.#suite, this.secrets.current, this.store.read("latest"), entry, now);
+    return withStamp(this.suite, this.secrets.current, this.store.read("latest"), entry, now);
   }
 
   /**
@@ -156,7 +172,7 @@ export class LogState {
    * @throws LedgerError `no-secret`.
    * @throws FaultError `release-too-old`.
    */
-  apply({ view, seqno, isSignature }: LedgerEntry, writeSet: WriteSet): boolean {
+  apply({ view, seqno, isSignature, bytes }: LedgerEntry, writeSet: WriteSet): boolean {
     assertKnown(this.#release, formatsWrittenIn(writeSet));
     const provesSnapshot = writeSet.some(({ name }) => name === snapshotEvidences.name);
     if (provesSnapshot) this.#spacing.handleEvidence(seqno, this.ledger.totalBytes, this.store.latestBytes);
@@ -164,6 +180,7 @@ export class LogState {
     this.store.apply(writeSet, { view, seqno }, isSignature);
     if (changesNodes(writeSet)) this.#handleNodes(seqno);
     this.writeIds.handleAppend(writeSet, seqno);
+    this.checkpoints?.handleAppend(writeSet, bytes.length, isSignature, provesSnapshot);
     return this.secrets.handleAppend(writeSet, seqno);
   }
 
@@ -178,7 +195,7 @@ export class LogState {
   }
 
   /**
-   * The store keeps this state until somebody calls `release`.
+   * The store keeps this state until somebody calls `release`. It must have no page file.
    * @param seqno - The last committed entry.
    * @returns the content of a snapshot at that entry.
    */
@@ -214,6 +231,12 @@ export class LogState {
         store.apply(entry.writeSet, entry, false);
       }
     }
+  }
+
+  #carriedAt(at: Seqno): Uint8Array {
+    const { ledger, writeIds } = this;
+    const start = { leaf: ledger.leaf(at), viewHistory: ledger.viewHistory(at), bytes: ledger.committedBytes };
+    return encodeCarried({ ...start, spacing: this.#spacing.committed, writeIds: writeIds.save(at) });
   }
 
   #handleNodes(changedAt: Seqno): void {

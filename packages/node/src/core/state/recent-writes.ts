@@ -10,6 +10,8 @@ import { type Seqno, seqno } from "@sealane/wire";
 
 /** So many writes take 5 MiB. */
 export const RECENT_WRITES_MAX = 131_072;
+/** A checkpoint keeps this many, which take 512 KiB. Each start reads them. */
+export const SAVED_WRITES_MAX = 16_384;
 const BUCKETS = RECENT_WRITES_MAX / 2;
 /** The fields of a write. The seqno of a refused write is negative. */
 const HIGH = 0;
@@ -18,6 +20,7 @@ const CALLER = 2;
 const SEQNO = 3;
 const PREVIOUS = 4;
 const FIELDS = 5;
+const SAVED_FIELDS = 4;
 
 /** 96 bits of a hash, in two halves. Senders must not be able to predict it. */
 export interface Fingerprint {
@@ -37,6 +40,33 @@ export class RecentWrites {
   /** The seqno of the last write that has left the ring, or 0. */
   get forgottenSeqno(): number {
     return this.#forgottenSeqno;
+  }
+
+  /** @param from - The result of `save` in an earlier process. */
+  constructor(from?: Uint8Array) {
+    if (from === undefined) return;
+    const data = new DataView(from.buffer, from.byteOffset, from.length);
+    this.#forgottenSeqno = data.getFloat64(0);
+    for (let start = 8; start < from.length; start += 8 * SAVED_FIELDS) {
+      const field = (index: number): number => data.getFloat64(start + 8 * index);
+      this.add({ high: field(HIGH), low: field(LOW) }, field(CALLER), seqno(Math.abs(field(SEQNO))), field(SEQNO) < 0);
+    }
+  }
+
+  /**
+   * Returns the newest writes up to a seqno, after the seqno of the last one that it leaves out.
+   * @param forgottenSeqno - No write up to here is known.
+   */
+  save(upTo: Seqno, forgottenSeqno: number): Uint8Array {
+    let last = this.#newest;
+    while (last > this.#forgotten && Math.abs(this.#field(last, SEQNO)) > upTo) last--;
+    const before = Math.max(this.#forgotten, last - SAVED_WRITES_MAX);
+    const data = new DataView(new ArrayBuffer(8 + 8 * SAVED_FIELDS * (last - before)));
+    const leftOut = before > this.#forgotten ? Math.abs(this.#field(before, SEQNO)) : this.#forgottenSeqno;
+    data.setFloat64(0, Math.max(forgottenSeqno, leftOut));
+    for (let write = before + 1, at = 8; write <= last; write++)
+      for (let field = 0; field < SAVED_FIELDS; field++, at += 8) data.setFloat64(at, this.#field(write, field));
+    return new Uint8Array(data.buffer);
   }
 
   /** @param at - Greater than the seqnos of all writes before. */

@@ -41,8 +41,10 @@ export class Replay {
   /** Holds all secrets, also those from entries that are not read back yet. */
   readonly #kept: KnownSecrets;
   readonly #keptSeqnos: readonly Seqno[];
-  /** The seqno of the snapshot; undefined without one. */
+  /** The seqno of the snapshot or checkpoint; undefined without one. */
   readonly startedAt: Seqno | undefined;
+  /** @internal The newest snapshot that the node can use, as far as it knows. */
+  snapshotSeqno: Seqno | undefined;
 
   /**
    * @param keys.ledgerSecrets - All secrets that the host kept. If a replayed entry brings one of
@@ -62,6 +64,7 @@ export class Replay {
     this.#keptSeqnos = keys.ledgerSecrets.map(({ from }) => from);
     this.hardState = hardState;
     this.startedAt = snapshot?.base.seqno;
+    this.snapshotSeqno = this.startedAt;
     this.#log = new LogReplay(keys.id, snapshot && consensusBase(snapshot, keys.id));
   }
 

@@ -1,10 +1,14 @@
 /**
- * Decides how a node continues with what its disk has: from which snapshot, or not at all
- * (docs/spec/node.md §4.1). The host reads the files, and changes none before `finish` returns.
+ * Decides how a node continues with what its disk has: from its checkpoint, from which snapshot, or
+ * not at all (docs/spec/node.md §4.1). The host reads the files, and changes none but the page file
+ * before `finish` returns.
  */
-import { LedgerError } from "@sealane/ledger";
-import { type NodeId, type Seqno, seqno, view } from "@sealane/wire";
-import { FaultError } from "../../base/errors.js";
+import { Store } from "@sealane/kv";
+import type { Checkpoint, IndexWork } from "@sealane/kv/internal";
+import { decodeEntry, LedgerError, LedgerSecrets } from "@sealane/ledger";
+import { equalBytes, type NodeId, type Seqno, seqno, view } from "@sealane/wire";
+import { FaultError, unlessThrown } from "../../base/errors.js";
+import { decodeCarried } from "./carried.js";
 import { type HardState, Replay, type ReplayKeys } from "./replay.js";
 import type { StartSnapshot } from "./snapshot-state.js";
 
@@ -19,6 +23,8 @@ export interface StoredSnapshot {
   readonly name: string;
   readonly seqno: number;
 }
+
+type CheckpointStart = Generator<IndexWork, string | undefined, undefined>;
 
 /** What the disk of a node has. */
 export interface StoredNode<Snapshot extends StoredSnapshot> {
@@ -66,6 +72,37 @@ export class Restart<Snapshot extends StoredSnapshot> {
   /** The number of snapshots that could not be used. */
   get skipped(): number {
     return this.#skipped.length;
+  }
+
+  /**
+   * @internal Takes the checkpoint of the page file, before any snapshot. It yields at each pause,
+   * while it makes the indexes fit the application.
+   * @param bytes - The entry at the seqno of the checkpoint, if the ledger has it.
+   * @returns why the node does not start from it. The page file must be emptied then.
+   * @throws FaultError `release-too-old`, and `LostPageError`.
+   */
+  *handleCheckpoint(checkpoint: Checkpoint, bytes: Uint8Array | undefined): CheckpointStart {
+    const { suite, app, pages, ledgerSecrets } = this.#keys;
+    const { firstSeqno, lastSeqno } = this.#stored;
+    const [snapshot] = this.candidates;
+    const at = checkpoint.seqno;
+    if (at > lastSeqno) return `it is at entry ${at}, but the ledger ends with entry ${lastSeqno}`;
+    if (at < firstSeqno) return `it is at entry ${at}, but the ledger begins with entry ${firstSeqno}`;
+    // A cache must not hide that nothing could build it again.
+    if (firstSeqno > 1 && snapshot === undefined) return "the ledger lacks its first entries";
+    const carried = decodeCarried(checkpoint.owner);
+    const entry = bytes && unlessThrown(LedgerError, () => decodeEntry(suite, new LedgerSecrets(ledgerSecrets), bytes));
+    // The entry signs all that come before it, so one leaf stands for the whole history.
+    if (entry?.signature === undefined || !equalBytes(entry.leaf, carried.leaf))
+      return `the ledger does not have the entry ${at} that it was made from`;
+    const store = new Store(app?.indexedMaps, pages, checkpoint);
+    yield* store.paged?.adoptIndexes() ?? [];
+    const { leaf, viewHistory } = carried;
+    const base = { seqno: at, view: entry.view, tree: entry.signature.tree, leaf, viewHistory, bytes: carried.bytes };
+    this.#replay = unlessThrown(LedgerError, () => new Replay(this.#keys, this.#hardState, { base, store, carried }));
+    if (this.#replay === undefined) return `this node is not part of the service at entry ${at}`;
+    this.#replay.snapshotSeqno = snapshot && seqno(snapshot.seqno);
+    return undefined;
   }
 
   /**

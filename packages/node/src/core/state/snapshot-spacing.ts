@@ -10,22 +10,39 @@ import { type Seqno, seqno } from "@sealane/wire";
 
 /**
  * How many bytes of ledger come between two snapshots for each byte of state. So snapshots add at
- * most half as much to what a node writes. A node that restarts has to read that much ledger.
+ * most half as much to what a node writes. A node that joins has to read that much ledger.
  */
 export const LEDGER_BYTES_PER_STATE_BYTE = 2;
-/** Snapshots of a smaller state take no noticeable work. Only the number of entries spaces them. */
+/** Snapshots of a smaller state take no noticeable work. Only `snapshotEvery` spaces them. */
 export const SMALL_STATE_BYTES = 128 * 1024;
 
-export class SnapshotSpacing {
-  /**
-   * From how many bytes of ledger on a snapshot is worth its cost. Each element counts from the
-   * evidence at `seqno`. Invariant: seqnos ascend, and only the first is committed.
-   */
-  #marks: { readonly seqno: Seqno; readonly worthFromBytes: number }[];
+/** The evidence of a snapshot. */
+export interface SpacingMark {
+  readonly seqno: Seqno;
+  /** The bytes of the ledger up to it, and those from which on the next one is worth its cost. */
+  readonly ledgerBytes: number;
+  readonly worthFromBytes: number;
+}
 
-  /** @param stateBytes - The size of the state with which the log begins. */
-  constructor(stateBytes: number) {
-    this.#marks = [{ seqno: seqno(0), worthFromBytes: growthFor(stateBytes) }];
+export class SnapshotSpacing {
+  /** Invariant: seqnos ascend, and only the first is committed. */
+  #marks: SpacingMark[];
+
+  /**
+   * @param stateBytes - The size of the state with which the log begins.
+   * @param from - The `committed` mark of a checkpoint.
+   */
+  constructor(stateBytes: number, from?: SpacingMark) {
+    this.#marks = [from ?? { seqno: seqno(0), ledgerBytes: 0, worthFromBytes: growthFor(stateBytes) }];
+  }
+
+  get committed(): SpacingMark | undefined {
+    return this.#marks[0];
+  }
+
+  /** How much the ledger has grown since the last evidence. */
+  growth(ledgerBytes: number): number {
+    return ledgerBytes - (this.#marks.at(-1)?.ledgerBytes ?? 0);
   }
 
   /** @param ledgerBytes - The size of all entries so far, as in `isWorthSnapshot`. */
@@ -35,7 +52,7 @@ export class SnapshotSpacing {
 
   /** The entry at `at` is the evidence of a snapshot. */
   handleEvidence(at: Seqno, ledgerBytes: number, stateBytes: number): void {
-    this.#marks.push({ seqno: at, worthFromBytes: ledgerBytes + growthFor(stateBytes) });
+    this.#marks.push({ seqno: at, ledgerBytes, worthFromBytes: ledgerBytes + growthFor(stateBytes) });
   }
 
   handleRollback(to: Seqno): void {

@@ -5,23 +5,30 @@
  */
 import type { ViewStart } from "@sealane/consensus";
 import { type IndexedMap, type Installation, KvError, Store } from "@sealane/kv";
+import type { PageFile } from "@sealane/kv/internal";
 import { LedgerError } from "@sealane/ledger";
 import type { LedgerBase, MapHead, SnapshotStart, TakeState } from "@sealane/ledger/snapshot";
 import { type Seqno, seqno, type View, view } from "@sealane/wire";
+import type { Carried } from "./carried.js";
 
 /** A verified snapshot from which a log can continue. */
 export interface StartSnapshot {
   readonly base: LedgerBase;
   /** The state at `base.seqno`. */
   readonly store: Store;
+  /** @internal Set if this is a checkpoint of the page file, which can stand for a snapshot. */
+  readonly carried?: Carried;
 }
 
 export class SnapshotState {
   readonly #store: Store;
   #installation: Installation | undefined;
 
-  constructor(indexedMaps: readonly IndexedMap[]) {
-    this.#store = new Store(indexedMaps);
+  constructor(indexedMaps: readonly IndexedMap[]);
+  /** @internal */
+  constructor(indexedMaps: readonly IndexedMap[], pages: PageFile | undefined);
+  constructor(indexedMaps: readonly IndexedMap[], pages?: PageFile) {
+    this.#store = new Store(indexedMaps, pages);
   }
 
   /** This and the function that it returns throw LedgerError `bad-snapshot` for a bad state. */

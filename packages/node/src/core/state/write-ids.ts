@@ -5,7 +5,7 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { map, type Transaction, u64, utf8Text } from "@sealane/kv";
-import { concatBytes, type Seqno, utf8, type WriteSet } from "@sealane/wire";
+import { concatBytes, type Seqno, seqno, utf8, type WriteSet } from "@sealane/wire";
 import { CALL_ID, type Headers, WRITE_AFTER, WRITE_ID, WRITE_ID_V2, WRITE_SINCE } from "@sealane/wire/session";
 import { malformed } from "../../base/errors.js";
 import { callerOfEntry } from "../../base/tables.js";
@@ -62,19 +62,26 @@ export class WriteIds {
   readonly #suite: Pick<CryptoSuite, "sha256">;
   readonly #salt: Uint8Array;
   readonly #from: Seqno;
-  readonly #recent = new RecentWrites();
+  readonly #recent: RecentWrites;
   #lastSeqno: Seqno;
 
   /**
    * @param secret - Bytes that no client knows. So no client can choose ids with the same
    * fingerprint, or ids that make a search long. Borrowed for the call.
    * @param from - The last entry that this node does not read.
+   * @param saved - The result of `save` at that entry.
    */
-  constructor(suite: Pick<CryptoSuite, "sha256" | "hmacSha256">, secret: Uint8Array, from: Seqno) {
+  constructor(suite: Pick<CryptoSuite, "sha256" | "hmacSha256">, secret: Uint8Array, from: Seqno, saved?: Uint8Array) {
     this.#suite = suite;
-    this.#salt = suite.hmacSha256(secret, SALT_LABEL).slice(0, SALT_BYTES);
-    this.#from = from;
+    this.#salt = (saved ?? suite.hmacSha256(secret, SALT_LABEL)).slice(0, SALT_BYTES);
+    this.#recent = new RecentWrites(saved?.subarray(SALT_BYTES));
+    this.#from = saved === undefined ? from : seqno(0);
     this.#lastSeqno = from;
+  }
+
+  /** Returns the latest ids up to an entry, for a checkpoint. Keep the result secret. */
+  save(upTo: Seqno): Uint8Array {
+    return concatBytes(this.#salt, this.#recent.save(upTo, this.#from));
   }
 
   /**
@@ -112,8 +119,8 @@ export class WriteIds {
   }
 
   /** Whether this node knows the ids in all entries after this seqno. */
-  knowsAllAfter(seqno: number): boolean {
-    return seqno >= Math.max(this.#from, this.#recent.forgottenSeqno);
+  knowsAllAfter(at: number): boolean {
+    return at >= Math.max(this.#from, this.#recent.forgottenSeqno);
   }
 
   handleAppend(writeSet: WriteSet, at: Seqno): void {

@@ -12,7 +12,8 @@
  *     service.pem         the service certificate, for clients and for nodes that join
  *     ledger/             the ledger
  *     archives.json       where `sealane ledger archive` has moved old chunks
- *     snapshots/          encrypted snapshots, so that a restart reads less of the ledger
+ *     snapshots/          encrypted snapshots, for new nodes and for a ledger that was archived
+ *     pages.cache         the state, encrypted. The node can build it again, see page-storage.ts
  *     member0.pem, member0.private.pem, member0.encryption.pem, member0.encryption.private.pem
  *                         the keys of the first member, if the service was founded without members
  *     backed-up           shows by its time when `sealane backup` last succeeded
@@ -43,6 +44,7 @@ import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
 import { Room } from "./room.js";
 import { cannotUse, jsonText, SmallFiles } from "./small-files.js";
 import { SnapshotStore } from "./snapshot-store.js";
+import { unsyncedDisk } from "./unsynced-disk.js";
 
 const EMBEDDED = "embedded.json";
 
@@ -80,6 +82,11 @@ export class DataDir {
     );
     this.behind = new BehindFile(path, this.disk, this.#files, () => this.checkLately());
     this.keyFiles = attestation === undefined ? new KeyFiles(this.#files) : undefined;
+  }
+
+  /** Whether nobody opens this directory after a power cut. */
+  get isTemporary(): boolean {
+    return this.disk === unsyncedDisk;
   }
 
   get snapshotsPath(): string {

@@ -7,7 +7,7 @@
  * both count.
  */
 import { type Stats, statSync } from "node:fs";
-import { join, relative } from "node:path";
+import { basename, join, relative } from "node:path";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { NodeError } from "../shared/errors.js";
@@ -96,8 +96,10 @@ export class OwnFiles {
   /** A restart needs the chunks after the newest snapshot. Earlier ones may move to an archive. */
   async #requireChunks(): Promise<void> {
     const after = await this.#newestSnapshot();
+    // One call finds thousands of chunks.
+    const names = new Set(await this.#dataDir.disk.list(this.#dataDir.ledgerPath).catch(unlessMissing));
     for (const { path } of this.#ledger.filesAfter(after)) {
-      if ((await this.#status(path)) !== undefined) continue;
+      if (names.has(basename(path))) continue;
       if ((await this.#newestSnapshot()) > after) return this.#requireChunks();
       this.#fail(path, "removed");
     }

@@ -1,9 +1,11 @@
 /**
  * Reads the files of a node that restarts. The core decides how it continues (`Restart`). Nothing
- * is repaired or removed until it has accepted all of them.
+ * is repaired or removed until it has accepted all of them. Only the page file may change before.
  */
 import { join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
+import { type Checkpoint, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
 import { LedgerError, type LedgerFile, LedgerSecrets } from "@sealane/ledger";
 import {
   type FoundLedger,
@@ -26,7 +28,9 @@ import { asNodeError, NodeError } from "../shared/errors.js";
 import type { NodeKeys, ReadingKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import { finishSettingAside } from "./aside-chunks.js";
+import { CheckpointKeeper } from "./checkpoint-keeper.js";
 import type { DataDir } from "./data-dir.js";
+import type { NodePages } from "./page-storage.js";
 import { PieceDigests } from "./piece-digests.js";
 import { diskWith } from "./room.js";
 import { cannotUse } from "./small-files.js";
@@ -34,6 +38,14 @@ import type { KnownSnapshot } from "./snapshot-store.js";
 
 /** A service has far fewer elections in its life, and can have 2^31. */
 const VIEWS_AHEAD_MAX = 1_000_000;
+/** A node says that it builds its page file if it reads a snapshot of this size. */
+const TOLD_SNAPSHOT_BYTES = 1024 * 1024;
+const INDEX_REASONS = {
+  compare: "they use more than their arguments and built-in codecs, so each start has to check them",
+  derive: "they or the map have changed",
+};
+/** These maps say whether a node can start from a state. */
+const OF_THE_SERVICE = /^public:(ccf|sealane)\./;
 
 /** The owner of the directory. */
 export interface Owner {
@@ -41,6 +53,10 @@ export interface Owner {
   readonly app: App;
   readonly keys: Pick<NodeKeys, "id" | "encryption">;
   readonly keyring: ReadingKeys;
+  /** Without it, the state stays in memory. */
+  readonly pages?: NodePages | undefined;
+  /** Ends a long start. */
+  readonly signal?: AbortSignal | undefined;
   /** If given, only a snapshot with one of these digests (hex) is used. */
   readonly snapshotDigests?: ReadonlySet<string>;
   /** May refuse the entries that were read, before any file is changed. */
@@ -48,37 +64,63 @@ export interface Owner {
 }
 
 /**
- * Verifies the newest snapshot by its receipt, and every later entry as a backup does. Skips
- * snapshots that do not verify: a complete ledger contains the same data.
+ * Begins at the checkpoint of the page file, or else at the newest snapshot whose receipt verifies.
+ * Verifies every later entry as a backup does. A complete ledger has the same data as both.
+ * @throws LostPageError, perhaps as the cause of another error. Then call this again.
  * @throws NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
  */
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
-  const { suite } = owner;
+  const { suite, pages, keyring } = owner;
   const keys = replayKeysOf(owner);
-  const stored = (await dataDir.findHardState()) ?? (await hintFor(dataDir, purpose));
+  const written = (await dataDir.findHardState()) ?? (await hintFor(dataDir, purpose));
   // The host can swap the files of an attested node. So only the primary says what is committed.
   const isNew = dataDir.attestation !== undefined && purpose === "resume";
-  const hardState = stored && isNew ? { ...stored, commitSeqno: seqno(0) } : stored;
+  const hardState = written && isNew ? { ...written, commitSeqno: seqno(0) } : written;
   const skip = ({ name }: SnapshotName, why: string): void =>
     dataDir.observer?.({ type: "snapshot-skipped", name, why, atMs: nowMs() });
   try {
     await finishSettingAside(dataDir);
     const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath, dataDir.disk);
     const files = (await directory.list()).filter(({ committed }) => committed);
-    const found = await findLedger(dataDir, suite, new Replay(keys, hardState ?? NOTHING_YET), files);
+    // A recovery checks all that it can, because it makes this ledger the truth.
+    const kept = pages && purpose === "resume" ? checkpointIn(pages) : undefined;
+    const checkpoint = typeof kept === "object" ? kept : undefined;
+    const decoder = new Replay(keys, hardState ?? NOTHING_YET);
+    const found = await findLedger(dataDir, suite, decoder, files, checkpoint?.seqno);
     const { firstSeqno, lastSeqno } = found;
-    const restart = new Restart(keys, { hardState, firstSeqno, lastSeqno, snapshots: files }, purpose);
+    const stored = { hardState, firstSeqno, lastSeqno, snapshots: files };
+    const restart = new Restart({ ...keys, pages: pages?.file }, stored, purpose);
+    const whyNot = typeof kept === "object" ? await startAt(kept, restart, found, owner, dataDir) : kept;
+    const isAtCheckpoint = checkpoint !== undefined && whyNot === undefined;
+    // A new ledger and a small one have no page file, so a missing one is not always worth a word.
+    const isExpected = pages !== undefined && purpose === "resume" && lastSeqno >= firstSeqno;
+    let untold = isExpected && !isAtCheckpoint ? (whyNot ?? "there is none") : undefined;
+    const tell = (): void => {
+      if (untold !== undefined) dataDir.observer?.({ type: "rebuilding", why: untold, atMs: nowMs() });
+      untold = undefined;
+    };
+    if (whyNot !== undefined) tell();
+    if (!isAtCheckpoint) pages?.discardFrom(0);
     let used: KnownSnapshot | undefined;
-    for (const name of restart.candidates) {
+    for (const name of isAtCheckpoint ? [] : restart.candidates) {
+      // If it cannot be opened, `contentOf` says why.
+      if (((await directory.file(name.name).catch(() => undefined))?.size ?? 0) >= TOLD_SNAPSHOT_BYTES) tell();
       const candidate = { name, digests: new PieceDigests() };
-      const content = await contentOf(directory, candidate, owner);
+      const content = await contentOf(directory, candidate, owner, pages?.file);
       used = restart.handleSnapshot(name, content) ? candidate : undefined;
       if (used !== undefined) break;
       skip(name, content instanceof LedgerError ? content.message : "its state does not fit this node");
     }
     const replay = restart.begin();
     const start = replay.state.ledger.lastSeqno;
-    for await (const entry of found.entriesFrom(seqno(start + 1))) replay.handleEntry(entry);
+    const { checkpoints } = replay.state;
+    const keeper = checkpoints && pages && new CheckpointKeeper(checkpoints, pages);
+    for await (const entry of found.entriesFrom(seqno(start + 1))) {
+      owner.signal?.throwIfAborted();
+      replay.handleEntry(entry);
+      if (untold !== undefined && checkpoints?.isWorthwhile === true) tell();
+      if (checkpoints?.isOverdue === true) await keeper?.finish();
+    }
     const ahead = restart.finish();
     if (purpose === "recover" && replay.state.ledger.lastSeqno === 0) {
       const message =
@@ -88,8 +130,13 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     if (purpose === "recover" && dataDir.attestation !== undefined) checkView(replay);
     owner.checkReplay?.(replay);
 
+    pages?.removeIfDiscarded();
+    // A program that is always killed soon after its start would otherwise never get a checkpoint.
+    if (checkpoints?.isDue === true) await keeper?.finish();
     const snapshots = await dataDir.openSnapshots();
     if (used !== undefined) snapshots.add(used);
+    if (isAtCheckpoint)
+      snapshots.addWhenAsked(pemEncode("CERTIFICATE", keyring.service.certificate), keyring.ledgerSecrets);
     for (const file of ahead) {
       await dataDir.setAside(`snapshots/${file.name}`);
       skip(file, `it is ahead of the ledger, which ends with entry ${lastSeqno}. Its name ends with ".ignored" now`);
@@ -111,9 +158,40 @@ export async function checkStartsFrom(
   owner: Owner,
 ): Promise<void> {
   const named: LedgerFile = { name: name.name, size: file.size, read: (...range) => file.read(...range) };
-  const content = await contentOf({ file: () => Promise.resolve(named) }, { name, digests: new PieceDigests() }, owner);
+  const directory = { file: () => Promise.resolve(named) };
+  const content = await contentOf(directory, { name, digests: new PieceDigests() }, owner, undefined, OF_THE_SERVICE);
   if (content instanceof LedgerError) throw content;
   new Replay(replayKeysOf(owner), NOTHING_YET, content);
+}
+
+/** @returns undefined if the file has no checkpoint, and a reason if it cannot be used. */
+function checkpointIn(pages: NodePages): Checkpoint | string | undefined {
+  try {
+    return pages.lost ?? readCheckpoint(pages.file);
+  } catch (error) {
+    if (error instanceof LostPageError) return error.message;
+    throw error;
+  }
+}
+
+/** @returns why the node cannot start at this checkpoint. */
+async function startAt(
+  checkpoint: Checkpoint,
+  restart: Restart<SnapshotName>,
+  found: FoundLedger,
+  { signal }: Owner,
+  { observer }: DataDir,
+): Promise<string | undefined> {
+  const isHeld = checkpoint.seqno >= found.firstSeqno && checkpoint.seqno <= found.lastSeqno;
+  const steps = restart.handleCheckpoint(checkpoint, isHeld ? await found.entryAt(checkpoint.seqno) : undefined);
+  for (let told: string | undefined, step = steps.next(); ; step = steps.next()) {
+    if (step.done === true) return step.value;
+    const { map, type } = step.value;
+    if (`${type} ${map}` !== told) observer?.({ type: "rebuilding", map, why: INDEX_REASONS[type], atMs: nowMs() });
+    told = `${type} ${map}`;
+    await setImmediate();
+    signal?.throwIfAborted();
+  }
 }
 
 function replayKeysOf({ suite, app, keys: { id, encryption }, keyring }: Owner): ReplayKeys {
@@ -147,12 +225,14 @@ async function findLedger(
   suite: CryptoSuite,
   decoder: Replay,
   snapshots: readonly SnapshotName[],
+  neededFrom: number | undefined,
 ): Promise<FoundLedger> {
   const { ledgerPath, snapshotsPath, disk, attestation } = dataDir;
   let allDecrypt = true;
   const found = await inspectLedger(diskWith(dataDir), ledgerPath, {
     tailBytesMax: 0, // the core has the latest entries in memory
     durable: decoder.hardState.commitSeqno,
+    neededFrom,
     isIntact: (entry) => {
       allDecrypt &&= decoder.isIntact(entry);
       return allDecrypt;
@@ -186,21 +266,31 @@ async function keepOpenChunk(dataDir: DataDir): Promise<void> {
   }
 }
 
-/** @returns the state in a snapshot, or why it does not verify. */
+/**
+ * @param wanted - The state gets only the maps with such names.
+ * @returns the state in a snapshot, or why it does not verify.
+ */
 async function contentOf(
   directory: Pick<SnapshotDirectory, "file">,
   { name, digests }: KnownSnapshot,
-  { suite, app, keyring, snapshotDigests }: Owner,
+  { suite, app, keyring, snapshotDigests, signal }: Owner,
+  pages: PageFile | undefined,
+  wanted = /^/,
 ): Promise<StartSnapshot | LedgerError> {
   const services = [keyring.service.certificate, ...(keyring.formerServices ?? [])];
-  const state = new SnapshotState(app.indexedMaps);
+  const state = new SnapshotState(app.indexedMaps, pages);
   const { verifySnapshotFile } = await import("./verifiers.js");
   try {
-    const { base, snapshot } = await verifySnapshotFile(name, digests.recording(await directory.file(name.name)), {
+    const file = await directory.file(name.name);
+    const read: LedgerFile["read"] = (...range) => {
+      signal?.throwIfAborted();
+      return file.read(...range);
+    };
+    const { base, snapshot } = await verifySnapshotFile(name, digests.recording({ size: file.size, read }), {
       suite,
       secrets: new LedgerSecrets(keyring.ledgerSecrets),
       serviceCertificates: services.map((der) => pemEncode("CERTIFICATE", der)),
-      take: state.take,
+      take: (map, start) => (wanted.test(map.name) ? state.take(map, start) : undefined),
     });
     if (snapshotDigests?.has(hex(snapshot.digest)) === false)
       return new LedgerError("bad-snapshot", "the ledger that the members were shown does not record it");

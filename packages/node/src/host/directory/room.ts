@@ -132,7 +132,7 @@ export async function hasRoomToSpare(path: string, bytes: number): Promise<boole
   return found === undefined || found.freeBytes - bytes >= SPARE * reserveOf(found);
 }
 
-function reserveOf({ sizeBytes }: DiskSpace): number {
+export function reserveOf({ sizeBytes }: DiskSpace): number {
   return Math.min(RESERVE_BYTES_MAX, RESERVE_FRACTION * sizeBytes);
 }
 

@@ -36,6 +36,9 @@ export class SnapshotStore {
   /** The snapshot that the core is taking now. */
   #growing: { readonly file: GrowingSnapshot; readonly digests: PieceDigests } | undefined;
   #work: Promise<unknown> = Promise.resolve();
+  /** Finds a snapshot of an earlier process. It does the work only once. */
+  #findEarlier = async (): Promise<unknown> => undefined;
+  #isClosed = false;
 
   private constructor(directory: SnapshotDirectory, problems: Problems) {
     this.#directory = directory;
@@ -57,8 +60,22 @@ export class SnapshotStore {
     this.#known.set(snapshot.name.name, snapshot);
   }
 
+  /**
+   * For a node that has started without reading a snapshot. It verifies the newest one when
+   * somebody asks for it, because that takes as long as to read it.
+   */
+  addWhenAsked(serviceCertificate: string, secrets: readonly LedgerSecret[]): void {
+    let found: Promise<unknown> | undefined;
+    const all = { from: 0, to: Number.MAX_SAFE_INTEGER };
+    this.#findEarlier = () => {
+      found ??= this.#problems.watch(SEND, this.newest(all, serviceCertificate, secrets));
+      return found;
+    };
+  }
+
   /** The newest known snapshot whose file is still there. */
   async newestName(): Promise<SnapshotName | undefined> {
+    if (this.#known.size === 0) await this.#findEarlier();
     for (const { name } of [...this.#known.values()].sort((a, b) => b.name.seqno - a.name.seqno)) {
       if ((await this.size(name.name)) !== undefined) return name;
     }
@@ -144,6 +161,7 @@ export class SnapshotStore {
 
   /** Finishes the queue. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     await this.#work;
     await this.#discard();
   }
@@ -160,7 +178,9 @@ export class SnapshotStore {
     const { takeNothing, verifySnapshotFile } = await import("./verifiers.js");
     const verify = async (file: LedgerFile, name: SnapshotName): Promise<SnapshotName> => {
       const digests = new PieceDigests();
-      await verifySnapshotFile(name, digests.recording(file), { ...options, take: takeNothing });
+      const read: LedgerFile["read"] = (...range) =>
+        this.#isClosed ? Promise.reject(new LedgerError("closed", "the node has stopped")) : file.read(...range);
+      await verifySnapshotFile(name, digests.recording({ size: file.size, read }), { ...options, take: takeNothing });
       this.add({ name, digests });
       return name;
     };

@@ -33,7 +33,7 @@ export interface StorageHandlers {
  */
 const COMMIT_HINT_MS = 1_000;
 
-/** An idle node looks at its files this often, in ms. It answers reads from its memory. */
+/** An idle node looks at its files this often, in ms. Its reads need none of them. */
 const LOOK_MS = 1_000;
 
 export type Storage = ReturnType<typeof storageOf>;
@@ -227,7 +227,18 @@ export function storageOf(
     hintedSeqno = hardState.commitSeqno;
   }
 
-  return { handle, requireFiles, close };
+  return {
+    handle,
+    requireFiles,
+    close,
+    /** The last committed entry that the disk is known to have. */
+    get durableSeqno(): number {
+      return commitSeqno;
+    },
+    get hasFailed(): boolean {
+      return hasFailed;
+    },
+  };
 }
 
 function asStorageError(cause: unknown): NodeError {

@@ -2,13 +2,16 @@
 
 import { join } from "node:path";
 import { clearInterval, setInterval } from "node:timers";
+import { LostPageError } from "@sealane/kv/internal";
 import { readChunk } from "@sealane/ledger/backup";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";
+import { unlessThrown } from "../../base/errors.js";
 import type { FetchPastOutput } from "../../core/features/holdings/backfill.js";
 import type { Input } from "../../core/input.js";
 import type { ReadOutput } from "../../core/log/entry-reads.js";
 import type { NodeCore } from "../../core/node-core.js";
+import { unlessLostPage } from "../directory/page-storage.js";
 import type { Asker } from "../joining/node-client.js";
 import { BehindNote } from "./behind-note.js";
 import { HeldFiles, type PastSite } from "./held-files.js";
@@ -52,7 +55,8 @@ export class PastHost {
     this.client = new PastClient(() => host.asker);
     this.#behind = new BehindNote(site);
     this.#timer = setInterval(() => {
-      this.#behind.look(host.core);
+      // After a lost page, the next core makes the note.
+      unlessThrown(LostPageError, () => this.#behind.look(host.core));
       void this.look();
     }, LOOK_MS).unref();
     this.#tell();
@@ -65,7 +69,7 @@ export class PastHost {
     this.client.close();
     await this.#fetching;
     await this.#restoring;
-    await this.#behind.stop(this.#host.core);
+    await this.#behind.stop(this.#host.core).catch(unlessLostPage);
   }
 
   look(): Promise<void> {

@@ -25,6 +25,7 @@ const RULES: Rules = {
   problem: { what: keep, why: "outline" },
   issuer: { issuer: keep, state: keep, problem: "outline" },
   "snapshot-failed": { seqno: keep, problem: keep, message: "outline" },
+  rebuilding: { why: "outline", map: keep },
   "skipped-ahead": { from: keep, to: keep },
   "snapshot-skipped": { name: keep, why: "outline" },
   asked: { id: keep, route: keep, path: "drop", traceparent: "trace", tracestate: "drop" },

@@ -1,10 +1,12 @@
 /** What each way to start gets, and what it returns. */
 import { type FileLedger, inspectLedger } from "@sealane/ledger/files";
+import type { NodeState } from "@sealane/wire/api";
 import { NodeCore } from "../../core/node-core.js";
 import type { Start } from "../../core/state/config.js";
 import type { ShareDesk } from "../api/share-desk.js";
 import type { DataDir } from "../directory/data-dir.js";
 import type { NodeRecord } from "../directory/node-record.js";
+import type { NodePages } from "../directory/page-storage.js";
 import { diskWith } from "../directory/room.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
@@ -21,6 +23,8 @@ export interface Site {
   readonly record: NodeRecord;
   readonly problems: Problems;
   readonly desk: ShareDesk;
+  /** An attested node has none, because its host would see which pages it reads. */
+  readonly pages: NodePages | undefined;
   /** Aborted when the node begins to stop. */
   readonly signal: AbortSignal;
 }
@@ -32,6 +36,7 @@ export interface Beginning {
   readonly ledger: FileLedger;
   readonly snapshots: SnapshotStore;
   readonly core: NodeCore;
+  readonly state: NodeState;
 }
 
 /**
@@ -47,12 +52,14 @@ export interface Untrusted {
 export type Starter = (site: Site) => Promise<Beginning | Untrusted>;
 
 /** Makes the core. Closes the ledger if the core refuses to start from it. */
-export async function begin({ settings, keys, record }: Site, parts: Omit<Beginning, "core">): Promise<Beginning> {
+export async function begin(site: Site, parts: Omit<Beginning, "core" | "state">): Promise<Beginning> {
+  const { settings, keys, record, pages } = site;
   const { keyring, start, ledger } = parts;
   try {
     const time = settings.clock && { timeOfDayMs: settings.clock() };
-    const config = { ...settings, ...keyring, ...keys, ...record.whereabouts, ...time, start };
-    return { ...parts, core: new NodeCore(config, nowMs()) };
+    const config = { ...settings, ...keyring, ...keys, ...record.whereabouts, ...time, start, pages: pages?.file };
+    const core = new NodeCore(config, nowMs());
+    return { ...parts, core, state: core.state(nowMs()) };
   } catch (cause) {
     await ledger.close();
     throw cause;
@@ -70,5 +77,7 @@ export async function beginEmpty(site: Site, keyring: Keyring, start: Start): Pr
     const what = `${dataDir.ledgerPath} has entries that this node has not written. Nothing of them was changed`;
     throw new NodeError("data-dir-in-use", `${what}. Move them elsewhere, or choose another directory.`);
   }
+  site.pages?.discardFrom(0);
+  site.pages?.removeIfDiscarded();
   return begin(site, { keyring, start, ledger: (await found.open()).storage, snapshots });
 }

@@ -1,5 +1,6 @@
 /** The options of `startNode`, and the settings that follow from them. */
 
+import { totalmem } from "node:os";
 import type { Curve } from "@sealane/crypto";
 import { nativeSuite as suite, nativeTokenSignatures as tokens } from "@sealane/crypto/native";
 import type { LedgerSecret } from "@sealane/ledger";
@@ -17,6 +18,11 @@ import { RELEASE } from "../shared/release.js";
 import type { StandIns } from "../shared/stand-ins.js";
 import type { AttestationOptions } from "./attest.js";
 import type { MemberOptions } from "./members.js";
+
+/** This is four pages. A smaller number was probably meant as megabytes. */
+const CACHE_BYTES_MIN = 16_384;
+const SMALL_CACHE_BYTES = 64 * 1024 * 1024;
+const LARGE_CACHE_BYTES = 1024 * 1024 * 1024;
 
 /** Starts a new service. */
 export interface NewService {
@@ -164,10 +170,16 @@ export interface NodeOptions extends Voting {
   /** When the primary signs the log. By default it does so as soon as a write waits for it. */
   readonly signing?: Partial<SigningLimits>;
   /**
-   * The least number of entries between two snapshots. There are more if the state is large.
-   * `Infinity` for no snapshots. Must be the same on all nodes. Default 10,000, as in CCF.
+   * The number of entries between two snapshots. There are more if the state is large, and fewer if
+   * the entries have more than 4 KiB each. `Infinity` for no snapshots. Must be the same on all
+   * nodes. Default 10,000, as in CCF.
    */
   readonly snapshotEvery?: number;
+  /**
+   * How much of the state stays in memory. The rest is in the file `pages.cache`. Default: an
+   * eighth of the machine's memory, from 64 MiB to 1 GiB. An attested node keeps all in memory.
+   */
+  readonly cacheBytes?: number;
   /**
    * When all nodes have run a new release for this long, the service begins to use its formats.
    * Until then you can go back to the release before. Default 3,600,000 ms, which is one hour.
@@ -213,10 +225,11 @@ export interface NodeOptions extends Voting {
 
 /** The options with their defaults. The core gets this value as it is. */
 export interface Settings
-  extends Omit<CoreConfig, keyof NodeKeys | keyof Keyring | "nodeAddress" | "apiAddress" | "start">,
+  extends Omit<CoreConfig, keyof NodeKeys | keyof Keyring | "nodeAddress" | "apiAddress" | "start" | "pages">,
     Pick<NodeOptions, "archives" | "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
   /** Where another node is. A node that has moved needs it if the others have moved too. */
   readonly otherUrl: string | undefined;
+  readonly cacheBytes: number;
   /** Whether the node runs under SEV-SNP, where its host must learn none of its data. */
   readonly isProtected: boolean;
   /** Whether the node has no ports, and lets its process end. */
@@ -250,6 +263,11 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
   if (readLease !== undefined && !(readLease.clockDriftMax >= 0 && readLease.clockDriftMax < 1)) {
     throw new RangeError(`clockDriftMax must be at least 0 and less than 1, not ${readLease.clockDriftMax}`);
   }
+  const { cacheBytes = defaultCacheBytes() } = given;
+  if (!Number.isSafeInteger(cacheBytes) || cacheBytes < CACHE_BYTES_MIN)
+    throw new RangeError(
+      `cacheBytes must be a whole number of at least ${CACHE_BYTES_MIN}, not ${JSON.stringify(cacheBytes)}`,
+    );
   const isProtected = given.attestation?.type === "snp";
   if (isProtected && service.type === "restore" && service.ledgerSecrets.length > 0) {
     throw new RangeError("the host may know these ledgerSecrets. Give none, and let the members give their shares");
@@ -263,6 +281,7 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
     // Each event leaves the node through this function.
     ...(isProtected && observer && { observer: (event: NodeEvent) => observer(quietEvent(event)) }),
     isProtected,
+    cacheBytes,
     suite,
     tokens,
     release: RELEASE,
@@ -273,4 +292,11 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
     signing: { ...SIGNING_DEFAULTS, ...given.signing },
     otherUrl: service.type === "join" ? service.url : undefined,
   };
+}
+
+/** The rest of the memory serves the system's own cache of the file, and other programs. */
+function defaultCacheBytes(): number {
+  // Without a limit of a container this gives 0 or undefined, and not every runtime has it.
+  const memory = Math.min(totalmem(), process.constrainedMemory?.() || Number.POSITIVE_INFINITY);
+  return Math.min(Math.max(Math.floor(memory / 8), SMALL_CACHE_BYTES), LARGE_CACHE_BYTES);
 }

@@ -25,12 +25,13 @@ export async function recover(
   fromBackup?: true,
   shown?: ShownLedger,
 ): Promise<Beginning> {
-  const { settings, keys, dataDir, record, signal } = site;
+  const { settings, keys, dataDir, record, pages, signal } = site;
   const demands = shown && {
     snapshotDigests: shown.snapshotDigests,
     checkReplay: (replay: Replay) => requireShown(replay, shown),
   };
-  const { replay, ...files } = await readBack(dataDir, { ...settings, keys, keyring: before, ...demands }, "recover");
+  const owner = { ...settings, keys, keyring: before, pages, signal, ...demands };
+  const { replay, ...files } = await readBack(dataDir, owner, "recover");
   // A ledger that begins with a snapshot lacks the earlier certificates, but still counts them.
   const formerMin = shown && replay.state.store.read("latest").map(formerIdentities).size + 1;
   const keyring = recoverService(settings.suite, keys, before, record.apiHost, formerMin);

@@ -1,0 +1,121 @@
+/** The state of a folder is larger than its cache, and things happen to `pages.cache`. */
+import { cp, mkdir, open as openFile, readdir, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { open } from "../src/index.js";
+import { newFolder, opened } from "./support.js";
+
+const cacheBytes = 64 * 1024;
+const KEYS = Array.from({ length: 400 }, (_, at) => `event-${Math.imul(at, 0x9e3779b1) >>> 0}`);
+const textOf = (key, round) => `${key} in round ${round}`.padEnd(400, ".");
+const pagesIn = (folder) => join(folder, "pages.cache");
+
+async function fill(folder, round) {
+  const ledger = await open(folder, { cacheBytes, gather: true });
+  await Promise.all(KEYS.map((key) => ledger.put(key, textOf(key, round))));
+  await ledger.close();
+  return folder;
+}
+
+async function watched(folder) {
+  const said = [];
+  const observer = ({ type, why }) => (type === "rebuilding" || type === "problem") && said.push(why);
+  return { said, ledger: await opened(folder, { cacheBytes, observer }) };
+}
+
+async function expectRound(ledger, round) {
+  const values = await Promise.all(KEYS.map(async (key) => (await ledger.get(key))?.value));
+  expect(KEYS.filter((key, at) => values[at] !== textOf(key, round))).toEqual([]);
+}
+
+/** @returns what the node has said. */
+async function reopen(folder, round) {
+  const { said, ledger } = await watched(folder);
+  await expectRound(ledger, round);
+  await ledger.put("another", 1);
+  await ledger.close();
+  return said;
+}
+
+async function overwrite(path, position, bytes) {
+  const file = await openFile(path, "r+");
+  await file.write(bytes, 0, bytes.length, position);
+  await file.close();
+}
+
+test("a folder opens from its checkpoint, proves old writes, and shows no value in the file", async () => {
+  const folder = await fill(await newFolder(), 1);
+  const { said, ledger } = await watched(folder);
+  await expectRound(ledger, 1);
+  expect((await ledger.proof(KEYS[0])).facts.standing).toBe("current");
+  expect(said).toEqual([]);
+  expect((await readFile(pagesIn(folder))).includes("in round")).toBe(false);
+  expect((await stat(pagesIn(folder))).size).toBeGreaterThan(3 * cacheBytes);
+});
+
+test("a small ledger has no page file", async () => {
+  const folder = await newFolder();
+  const ledger = await open(folder);
+  await ledger.put("a", 1);
+  await ledger.close();
+  expect(await readdir(folder)).not.toContain("pages.cache");
+});
+
+const FAULTS = [
+  ["missing", /there is none/, (path) => rm(path)],
+  ["empty", /there is none/, (path) => truncate(path, 0)],
+  ["cut", /its page \d+ is damaged/, (path) => truncate(path, 20_000)],
+  ["another file", /damaged, or belongs to another node/, (path) => writeFile(path, "Dear diary")],
+  [
+    "overwritten behind its heads",
+    /its page \d+ is damaged/,
+    (path) => overwrite(path, 8_192, Buffer.alloc(2 ** 20, 7)),
+  ],
+  ["of another folder", /another node/, async (path) => cp(pagesIn(await fill(await newFolder(), 9)), path)],
+];
+
+test.each(FAULTS)("a page file that is %s is built again, and the node says so", async (_, words, damage) => {
+  const folder = await fill(await newFolder(), 1);
+  await damage(pagesIn(folder));
+  expect(await reopen(folder, 1)).toEqual([expect.stringMatching(words)]);
+  expect(await reopen(folder, 1)).toEqual([]);
+});
+
+test("an older page file catches up, and one of a later or another history is built again", async () => {
+  const [folder, twin, older] = [await fill(await newFolder(), 1), await newFolder(), await newFolder()];
+  for (const copy of [twin, older]) await cp(folder, copy, { recursive: true });
+  await fill(folder, 2);
+  // Lone writes make this history the longer one.
+  const other = await open(await fill(twin, 4));
+  for (let count = 0; count < 50; count++) await other.put("another", count);
+  await other.close();
+  const second = await readFile(pagesIn(folder));
+
+  await cp(pagesIn(older), pagesIn(folder));
+  expect(await reopen(folder, 2)).toEqual([]);
+  await writeFile(pagesIn(older), second);
+  expect(await reopen(older, 1)).toEqual([expect.stringMatching(/but the ledger ends with entry/)]);
+  await writeFile(pagesIn(twin), second);
+  expect(await reopen(twin, 4)).toEqual([expect.stringMatching(/does not have the entry \d+ that it was made from/)]);
+});
+
+test("a page that is damaged while the folder is open costs no write and no answer", async () => {
+  const folder = await fill(await newFolder(), 1);
+  const { said, ledger } = await watched(folder);
+  await overwrite(pagesIn(folder), 0, Buffer.alloc((await stat(pagesIn(folder))).size));
+  const written = await Promise.all(KEYS.slice(0, 50).map((key) => ledger.put(key, textOf(key, 1))));
+  await expectRound(ledger, 1);
+  expect((await ledger.get(KEYS[0])).txId).toBe(written[0].txId);
+  expect(said).toEqual([expect.stringMatching(/its page \d+ is damaged/)]);
+});
+
+test("a folder works from memory if its page file cannot be written, and the node says so", async () => {
+  const folder = await fill(await newFolder(), 1);
+  await rm(pagesIn(folder));
+  await mkdir(pagesIn(folder));
+  expect(await reopen(folder, 1)).toEqual([expect.stringMatching(/cannot be read/), expect.stringMatching(/EISDIR/)]);
+});
+
+test.each([0, 64, 1.5e6 + 0.5, "64"])("the cache size %j is refused", async (size) => {
+  await expect(open(await newFolder(), { cacheBytes: size })).rejects.toThrow(/cacheBytes must be a whole number/);
+});

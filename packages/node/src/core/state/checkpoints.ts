@@ -1,0 +1,168 @@
+/**
+ * Decides when the page file gets a checkpoint, and writes it in steps (docs/spec/node.md §4.4). A
+ * start replays the entries after the last checkpoint, so this bounds the time of a start.
+ *
+ * The unit of _work_ is what a replay needs for one changed key, which is some microseconds.
+ *
+ * Nothing waits for a checkpoint, so the host calls `handleTurn` after the outputs of a turn. If it
+ * returns a seqno, the host makes the ledger durable up to there, then the page file, and calls
+ * `handleSynced`.
+ */
+import type { Store } from "@sealane/kv";
+import type { CacheState, CheckpointSteps } from "@sealane/kv/internal";
+import { LedgerError } from "@sealane/ledger";
+import { type Seqno, seqno, type WriteSet } from "@sealane/wire";
+import { unlessThrown } from "../../base/errors.js";
+
+const SIGNATURE_WORK = 8;
+const BYTES_PER_WORK = 2_048;
+const PAGE_WORK = 2;
+/** Loading this many bytes of a snapshot is one unit. */
+const SNAPSHOT_BYTES_PER_WORK = 256;
+
+/** A busy node writes a checkpoint after this much work. Its replay takes about half a second. */
+const DUE_WORK = 32_768;
+/** It also waits for this much work for each page that it would write, so writes hardly suffer. */
+const WORK_PER_UNWRITTEN_PAGE = 4;
+/** A state that is larger than the cache writes its pages anyway. It waits for this many. */
+const DUE_PAGES = 4_096;
+/** A node that is idle or stops writes one after this much. A smaller replay takes less time. */
+const WORTHWHILE_WORK = 1_024;
+/** A ledger with less work than this needs no page file. */
+const FIRST_WORK = 4_096;
+/** A node that builds its page file writes one after this much, in case it is stopped. */
+const REBUILD_WORK = 16 * DUE_WORK;
+/** A replay with a smaller cache is slower, so all these numbers shrink with it. */
+const FULL_CACHE_BYTES = 8 * 1024 * 1024;
+
+const IDLE_MS = 1_000;
+const RETRY_MS = 10_000;
+/** A turn takes one step, and one more for so many pages that its writes have replaced. */
+const PAGES_PER_STEP = 16;
+const TURN_STEPS_MAX = 24;
+
+interface Running {
+  readonly seqno: Seqno;
+  readonly steps: CheckpointSteps;
+  readonly work: number;
+  /** Undefined while the host syncs. */
+  next: { readonly isSynced?: boolean } | undefined;
+}
+
+export class Checkpoints {
+  readonly #store: Store;
+  readonly #paged: NonNullable<Store["paged"]>;
+  readonly #carriedAt: (at: Seqno) => Uint8Array;
+  readonly #scale: number;
+  #running: Running | undefined;
+  /** The seqno of the last checkpoint, or of the snapshot with which the state began. */
+  #last: Seqno;
+  /** The work of the entries since the last checkpoint began. */
+  #work: number;
+  #seen = { work: 0, pages: 0, atMs: 0 };
+  #notBeforeMs = 0;
+
+  /** @param carriedAt - Returns what the checkpoint at the last committed entry carries. */
+  constructor(store: Store, paged: NonNullable<Store["paged"]>, carriedAt: (at: Seqno) => Uint8Array) {
+    this.#store = store;
+    this.#paged = paged;
+    this.#carriedAt = carriedAt;
+    this.#scale = Math.min(1, paged.cache.bytesMax / FULL_CACHE_BYTES);
+    this.#work = paged.hasCheckpoint ? 0 : store.latestBytes / SNAPSHOT_BYTES_PER_WORK;
+    // A start compares the entry of its checkpoint, and the ledger may lack that of a snapshot.
+    this.#last = paged.hasNewIndexes ? seqno(0) : store.committedSeqno;
+  }
+
+  get cache(): CacheState {
+    return this.#paged.cache;
+  }
+
+  /** Whether a checkpoint would save a start more time than it takes. */
+  get isWorthwhile(): boolean {
+    const { hasCheckpoint, hasNewIndexes, replacedPages } = this.#paged;
+    const least = this.#scale * (hasCheckpoint ? WORTHWHILE_WORK : FIRST_WORK);
+    return this.#hasNews && (hasNewIndexes || this.#work + PAGE_WORK * replacedPages >= least);
+  }
+
+  /** Whether even a busy node should write one. */
+  get isDue(): boolean {
+    const { cache, unwrittenPages, replacedPages } = this.#paged;
+    if (!this.#hasNews) return false;
+    if (cache.stateBytes > cache.bytesMax && replacedPages >= this.#scale * DUE_PAGES) return true;
+    return this.#work >= Math.max(this.#scale * DUE_WORK, WORK_PER_UNWRITTEN_PAGE * unwrittenPages);
+  }
+
+  /** Whether a replay has gone on for so long that it should not be lost. */
+  get isOverdue(): boolean {
+    return this.#hasNews && this.#work >= this.#scale * REBUILD_WORK && this.#notBeforeMs === 0;
+  }
+
+  /** When `handleTurn` has something to do, even if nothing else happens. */
+  get dueMs(): number {
+    if (this.#running !== undefined) return this.#running.next === undefined ? Number.POSITIVE_INFINITY : 0;
+    return this.isWorthwhile ? Math.max(this.#notBeforeMs, this.#seen.atMs + IDLE_MS) : Number.POSITIVE_INFINITY;
+  }
+
+  /** @param isEvidence - The entries before a snapshot may be archived, and a start needs one. */
+  handleAppend(writeSet: WriteSet, bytes: number, isSignature: boolean, isEvidence: boolean): void {
+    let work = bytes / BYTES_PER_WORK + (isSignature ? SIGNATURE_WORK : 0);
+    for (const { writes, removes } of writeSet) work += writes.length + removes.length;
+    this.#work += work + (isEvidence && this.#paged.hasCheckpoint ? WORTHWHILE_WORK : 0);
+  }
+
+  /** @returns a seqno if the host must sync now. */
+  handleTurn(nowMs: number): Seqno | undefined {
+    const pages = this.#paged.replacedPages;
+    const steps = 1 + Math.min(TURN_STEPS_MAX, Math.max(0, pages - this.#seen.pages) / PAGES_PER_STEP);
+    if (this.#work !== this.#seen.work) this.#seen = { work: this.#work, pages, atMs: nowMs };
+    if (this.#running === undefined && nowMs >= this.#notBeforeMs && (this.dueMs <= nowMs || this.isDue))
+      this.#begin(nowMs);
+    return this.#step(steps, nowMs);
+  }
+
+  /**
+   * Does all that is possible without a sync, for a node that starts or stops. Call it again after
+   * each sync, until it returns undefined. The file then has a checkpoint, if one is worthwhile.
+   */
+  hurry(nowMs: number): Seqno | undefined {
+    const wanted = this.#step(Number.POSITIVE_INFINITY, nowMs);
+    if (this.#running !== undefined || !this.isWorthwhile || nowMs < this.#notBeforeMs) return wanted;
+    this.#begin(nowMs);
+    return this.#step(Number.POSITIVE_INFINITY, nowMs);
+  }
+
+  handleSynced(isSynced: boolean): void {
+    if (this.#running !== undefined) this.#running.next = { isSynced };
+  }
+
+  get #hasNews(): boolean {
+    return this.#store.committedSeqno > this.#last;
+  }
+
+  #begin(nowMs: number): void {
+    const at = this.#store.committedSeqno;
+    // A ledger with too many views for a snapshot gets no checkpoint either.
+    const carried = unlessThrown(LedgerError, () => this.#carriedAt(at));
+    if (carried === undefined) {
+      this.#notBeforeMs = nowMs + RETRY_MS;
+      return;
+    }
+    this.#running = { seqno: at, steps: this.#paged.checkpoint(at, carried), work: this.#work, next: {} };
+    this.#work = 0;
+  }
+
+  #step(count: number, nowMs: number): Seqno | undefined {
+    const running = this.#running;
+    for (let left = count; left >= 1 && running?.next !== undefined; left--) {
+      const step = running.steps.next(running.next.isSynced);
+      running.next = step.value === "pause" ? {} : undefined;
+      if (step.value === "sync") return running.seqno;
+      if (step.done !== true) continue;
+      this.#running = undefined;
+      this.#notBeforeMs = step.value ? 0 : nowMs + RETRY_MS;
+      if (step.value) this.#last = running.seqno;
+      else this.#work += running.work;
+    }
+    return undefined;
+  }
+}

@@ -1,0 +1,58 @@
+/** Syncs the page file when the core's checkpoints ask for it. No write waits for that. */
+import type { Checkpoints } from "../../core/state/checkpoints.js";
+import { nowMs } from "../shared/clock.js";
+import type { NodePages } from "./page-storage.js";
+
+/** How often the keeper looks whether a slow disk has the entries of a checkpoint, in ms. */
+const LOOK_MS = 20;
+
+export class CheckpointKeeper {
+  readonly #checkpoints: Checkpoints;
+  readonly #pages: NodePages;
+  readonly #onSynced: () => void;
+  /** The ledger must be durable up to here before the next sync. */
+  #wanted: number | undefined;
+  #syncing: Promise<void> | undefined;
+
+  /** @param onSynced - Must bring another turn. */
+  constructor(checkpoints: Checkpoints, pages: NodePages, onSynced: () => void = () => {}) {
+    this.#checkpoints = checkpoints;
+    this.#pages = pages;
+    this.#onSynced = onSynced;
+  }
+
+  /**
+   * @param durable - The last committed entry that the node's disk has.
+   * @returns when it needs the next turn.
+   */
+  handleTurn(durable: number, atMs: number): number {
+    this.#wanted ??= this.#checkpoints.handleTurn(atMs);
+    if (this.#wanted === undefined) return this.#checkpoints.dueMs;
+    if (this.#wanted > durable) return atMs + LOOK_MS;
+    this.#sync();
+    return Number.POSITIVE_INFINITY;
+  }
+
+  /** Writes a checkpoint now, if that is worthwhile. The disk must have all committed entries. */
+  async finish(): Promise<void> {
+    for (;;) {
+      await this.settled();
+      this.#wanted ??= this.#checkpoints.hurry(nowMs());
+      if (this.#wanted === undefined) return;
+      this.#sync();
+    }
+  }
+
+  /** Resolves when no sync uses the file. */
+  async settled(): Promise<void> {
+    await this.#syncing;
+  }
+
+  #sync(): void {
+    this.#wanted = undefined;
+    this.#syncing = this.#pages.sync().then((isSynced) => {
+      this.#checkpoints.handleSynced(isSynced);
+      this.#onSynced();
+    });
+  }
+}

@@ -1,0 +1,188 @@
+/**
+ * The page file of a node, `pages.cache`. The core reads and writes it in the middle of a turn, so
+ * these calls wait for the system. A write only reaches the system's own cache. `sync` waits for
+ * the disk, and does so on another thread.
+ *
+ * The file is made by the first write, so a small ledger has none.
+ */
+import * as fs from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import type { CryptoSuite, PrivateKey } from "@sealane/crypto";
+import { LostPageError, PageFile, type PageStorage } from "@sealane/kv/internal";
+import { errorCode, utf8 } from "@sealane/wire";
+import type { Problems } from "../shared/problems.js";
+import type { DataDir } from "./data-dir.js";
+import { reserveOf } from "./room.js";
+
+export const PAGES_FILE = "pages.cache";
+const KEY_LABEL = utf8("sealane page file");
+const WRITE = `write ${PAGES_FILE}, so its state takes more memory and its next start more time`;
+/** The file grows by this much between two looks at the free room. */
+const GROWTH_BYTES = 1024 * 1024;
+/** The system frees this much in some milliseconds. */
+const SHRINK_BYTES_MAX = 16 * 1024 * 1024;
+/** Pages, and the blocks of a snapshot, are read into the same memory each time. */
+const BUFFER_BYTES = 16 * 1024;
+
+export class NodePages implements PageStorage {
+  readonly cacheBytes: number;
+  readonly key: PageStorage["key"];
+  readonly randomBytes: PageStorage["randomBytes"];
+  readonly file: PageFile;
+  /** Why the store cannot go on, until `discardFrom(0)`. */
+  lost: string | undefined;
+  onLoss: () => void = () => {};
+  readonly #dataDir: DataDir;
+  readonly #path: string;
+  readonly #problems: Problems;
+  readonly #buffer = new Uint8Array(BUFFER_BYTES);
+  #descriptor: number | undefined;
+  /** A file that is of no use stays until it is in the way, in case the start is refused. */
+  #isDiscarded = false;
+  #isNew = false;
+  #isClosed = false;
+  /** Writes up to here need no look at the free room. */
+  #allowedBytes = 0;
+
+  /** @param nodeKey - The key of the file comes from it, because it never changes. */
+  constructor(dataDir: DataDir, suite: CryptoSuite, nodeKey: PrivateKey, cacheBytes: number, problems: Problems) {
+    this.#dataDir = dataDir;
+    this.#path = join(dataDir.path, PAGES_FILE);
+    this.#problems = problems;
+    this.cacheBytes = cacheBytes;
+    const secret = suite.exportPrivateKey(nodeKey);
+    const key = suite.hkdfExtract("SHA-256", KEY_LABEL, secret);
+    this.key = suite.aead(key);
+    for (const bytes of [secret, key]) suite.wipe(bytes);
+    this.randomBytes = (length) => suite.randomBytes(length);
+    this.file = new PageFile(this);
+  }
+
+  read(position: number, length: number): Uint8Array {
+    const bytes = length <= BUFFER_BYTES ? this.#buffer : new Uint8Array(length);
+    const descriptor = this.#isDiscarded ? undefined : this.#openExisting();
+    let filled = 0;
+    for (let count = 1; descriptor !== undefined && count > 0 && filled < length; filled += count)
+      count = fs.readSync(descriptor, bytes, filled, length - filled, position + filled);
+    return bytes.subarray(0, filled);
+  }
+
+  write(position: number, parts: readonly Uint8Array[]): boolean {
+    if (this.#isClosed) return false;
+    try {
+      const length = parts.reduce((sum, part) => sum + part.length, 0);
+      if (this.#isDiscarded) this.#remove();
+      if (position + length > this.#allowedBytes) this.#requireRoom(position + length);
+      const descriptor = this.#openExisting() ?? this.#create();
+      if (fs.writevSync(descriptor, parts, position) < length) throw new Error("the disk has taken only a part");
+      return true;
+    } catch (cause) {
+      this.#problems.failed(WRITE, cause);
+      return false;
+    }
+  }
+
+  discardFrom(position: number): void {
+    if (position === 0) {
+      this.#isDiscarded = true;
+      this.lost = undefined;
+    } else if (this.#descriptor !== undefined) {
+      try {
+        const { size } = fs.fstatSync(this.#descriptor);
+        if (size < 1.25 * position + GROWTH_BYTES) return;
+        this.#allowedBytes = Math.max(position, size - SHRINK_BYTES_MAX);
+        fs.ftruncateSync(this.#descriptor, this.#allowedBytes);
+      } catch (cause) {
+        this.#problems.failed(`shorten ${PAGES_FILE}`, cause);
+      }
+    }
+  }
+
+  handleLoss(why: string): void {
+    this.lost ??= why;
+    this.onLoss();
+  }
+
+  /** Call this when the node has accepted its other files. */
+  removeIfDiscarded(): void {
+    try {
+      if (this.#isDiscarded) this.#remove();
+    } catch (cause) {
+      this.#problems.failed(WRITE, cause);
+    }
+  }
+
+  /** @returns false if the disk has failed. Do not close the file meanwhile. */
+  async sync(): Promise<boolean> {
+    try {
+      if (this.#descriptor === undefined || this.#dataDir.isTemporary) return true;
+      await promisify(fs.fdatasync)(this.#descriptor);
+      if (this.#isNew) await this.#dataDir.disk.syncDirectory(this.#dataDir.path);
+      this.#isNew = false;
+      this.#problems.worked(WRITE);
+      return true;
+    } catch (cause) {
+      this.#problems.failed(WRITE, cause);
+      return false;
+    }
+  }
+
+  /** Another process may have the directory afterwards, so every later read and write fails. */
+  close(): void {
+    this.#isDiscarded = this.lost !== undefined;
+    this.removeIfDiscarded();
+    this.#isClosed = true;
+    const descriptor = this.#descriptor;
+    this.#descriptor = undefined;
+    if (descriptor !== undefined) fs.close(descriptor, () => {}); // All that counts has been synced.
+  }
+
+  #openExisting(): number | undefined {
+    if (this.#isClosed) throw new Error("the node has stopped");
+    try {
+      this.#descriptor ??= fs.openSync(this.#path, "r+");
+      this.#allowedBytes ||= fs.fstatSync(this.#descriptor).size;
+    } catch (error) {
+      if (errorCode(error) !== "ENOENT") throw error;
+    }
+    return this.#descriptor;
+  }
+
+  #create(): number {
+    this.#descriptor = fs.openSync(this.#path, "wx+", 0o600);
+    this.#isNew = true;
+    return this.#descriptor;
+  }
+
+  #remove(): void {
+    if (this.#descriptor !== undefined) fs.closeSync(this.#descriptor);
+    this.#descriptor = undefined;
+    this.#allowedBytes = 0;
+    fs.rmSync(this.#path, { force: true });
+    this.#isDiscarded = false;
+  }
+
+  /** The reserve of the disk belongs to the ledger. */
+  #requireRoom(end: number): void {
+    const { bavail, blocks, bsize } = roomAt(this.#dataDir.path);
+    const space = { freeBytes: bavail * bsize, sizeBytes: blocks * bsize };
+    if (space.freeBytes < reserveOf(space)) throw new Error("the disk is nearly full");
+    this.#allowedBytes = end + GROWTH_BYTES;
+  }
+}
+
+/** For `catch`, in work that reads a core between its turns. The host has heard of a lost page. */
+export function unlessLostPage(error: unknown): undefined {
+  if (error instanceof LostPageError) return undefined;
+  throw error;
+}
+
+/** A disk that cannot be measured counts as empty. `Room` tells the operator. */
+function roomAt(path: string): { bavail: number; blocks: number; bsize: number } {
+  try {
+    return fs.statfsSync(path);
+  } catch {
+    return { bavail: 0, blocks: 0, bsize: 0 };
+  }
+}
