@@ -101,6 +101,10 @@ const SNAPSHOT_RUNS = 7;
 /** Entries from one snapshot to the next. */
 const SNAPSHOT_EVERY = [10, 25, 60, 200];
 const SESSIONS_STREAM = 0x73657373;
+const CACHE_STREAM = 0x63616368;
+/** Three of ten runs have page files, with a cache of 16 pages. They take longer. */
+const CACHE_RUNS = 3;
+const CACHE_BYTES = 64 * 1024;
 const SPARES_STREAM = 0x73706172;
 /** Four of ten runs have spares. */
 const SPARE_RUNS = 4;
@@ -112,7 +116,8 @@ export function campaignSettings(seed: number): RunSettings {
   const random = new SeededRandom(seed ^ SNAPSHOTS_STREAM);
   const snapshots = random.below(10) < SNAPSHOT_RUNS ? { snapshotEvery: random.pick(SNAPSHOT_EVERY) } : {};
   const sessions = new SeededRandom(seed ^ SESSIONS_STREAM).chance(0.5);
-  return { ...campaignRun(seed), ...snapshots, sessions, ...sparesOf(seed) };
+  const cache = new SeededRandom(seed ^ CACHE_STREAM).below(10) < CACHE_RUNS ? { cacheBytes: CACHE_BYTES } : {};
+  return { ...campaignRun(seed), ...snapshots, ...cache, sessions, ...sparesOf(seed) };
 }
 
 function sparesOf(seed: number): Pick<RunSettings, "spares" | "replaceAfterMs"> {

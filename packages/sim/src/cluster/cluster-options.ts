@@ -24,6 +24,11 @@ export interface ClusterOptions {
   readonly app?: App;
   /** The number of entries from one snapshot to the next. Default: nodes take no snapshots. */
   readonly snapshotEvery?: number;
+  /**
+   * Nodes keep this much of their state in memory, and the rest in a page file with checkpoints. A
+   * few pages of 4 KiB make them use it all the time. Default: all of it stays in memory.
+   */
+  readonly cacheBytes?: number;
   /** Virtual time, like all times here. Default 1,000. */
   readonly electionTimeoutMs?: number;
   /** Default 100. */

@@ -181,6 +181,7 @@ export class Fleet {
       random: this.#world.disks,
       observer: this.#world.observer,
       costs: this.#options.costs,
+      cacheBytes: this.#options.cacheBytes,
       hasEvents: this.#options.hasEvents,
       networkAt: (apiAddress) => this.#networkAt(apiAddress),
       ...(this.#options.wholePast !== false && { nodeAt: (apiAddress: string) => this.#nodeAt(apiAddress) }),

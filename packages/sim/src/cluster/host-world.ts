@@ -7,6 +7,7 @@ import type { NodeObserver } from "./node-observer.js";
 import type { WorkCosts } from "./processor.js";
 import type { RunTrace } from "./run-trace.js";
 import type { SimulatedDisk } from "./simulated-disk.js";
+import type { SimulatedPages } from "./simulated-pages.js";
 import type { SimulatedSnapshots } from "./simulated-snapshots.js";
 
 export interface Answer {
@@ -42,6 +43,7 @@ export interface HostMachine {
   readonly clock: NodeClock;
   readonly disk: SimulatedDisk;
   readonly snapshots: SimulatedSnapshots;
+  readonly pages: SimulatedPages | undefined;
   /** Called when the process ends without being killed. */
   onDownfall(): void;
 }

@@ -1,9 +1,11 @@
 /** Reads a simulated node's disk when the node restarts. The core decides how it continues. */
+import { readCheckpoint } from "@sealane/kv/internal";
 import { LedgerError } from "@sealane/ledger";
-import { type CoreConfig, FaultError, Replay, Restart } from "@sealane/node/core";
+import { type CoreConfig, FaultError, Replay, Restart, type StoredSnapshot } from "@sealane/node/core";
 import { seqno, view } from "@sealane/wire";
-import type { SimulatedDisk } from "./simulated-disk.js";
-import { openSnapshot, type SimulatedSnapshots, type SnapshotFile } from "./simulated-snapshots.js";
+import type { HostMachine } from "./host-world.js";
+import type { SimulatedPages } from "./simulated-pages.js";
+import { openSnapshot, type SnapshotFile } from "./simulated-snapshots.js";
 
 type ReadBackKeys = Pick<CoreConfig, "suite" | "app" | "id" | "ledgerSecrets" | "encryption" | "release">;
 
@@ -11,6 +13,7 @@ export type ReadBack =
   | {
       readonly type: "read";
       readonly replay: Replay;
+      readonly isFromSnapshot: boolean;
       /** The number of newer snapshots that could not be used. */
       readonly unusable: number;
       /** Synced data is missing, which a real node cannot always notice. */
@@ -31,9 +34,7 @@ export function canStartFrom(keys: ReadBackKeys, file: SnapshotFile): boolean {
 }
 
 export function readBack(
-  config: ReadBackKeys,
-  disk: SimulatedDisk,
-  snapshots: SimulatedSnapshots,
+  { config, disk, snapshots, pages }: HostMachine,
   purpose: "resume" | "recover" = "resume",
 ): ReadBack {
   const keys = { ...config, ledgerSecrets: disk.secrets ?? config.ledgerSecrets };
@@ -48,10 +49,13 @@ export function readBack(
     seqno: file.seqno,
     file,
   }));
-  const restart = new Restart(keys, { hardState, firstSeqno, lastSeqno, snapshots: files }, purpose);
+  const paged = { ...keys, pages: pages?.file };
+  const restart = new Restart(paged, { hardState, firstSeqno, lastSeqno, snapshots: files }, purpose);
   try {
-    for (const candidate of restart.candidates) {
-      const content = snapshots.isDamaged(candidate.file) ? undefined : openSnapshot(candidate.file, keys);
+    const isAtCheckpoint = pages !== undefined && purpose === "resume" && startsAtCheckpoint(restart, pages, ledger);
+    if (!isAtCheckpoint) pages?.discardFrom(0);
+    for (const candidate of isAtCheckpoint ? [] : restart.candidates) {
+      const content = snapshots.isDamaged(candidate.file) ? undefined : openSnapshot(candidate.file, paged);
       if (restart.handleSnapshot(candidate, content ?? new LedgerError("bad-snapshot", "it is damaged"))) break;
     }
     const replay = restart.begin();
@@ -63,9 +67,28 @@ export function readBack(
     // A node does not read the entries before its snapshot, so it does not notice damage there.
     const hasDamage =
       ledger.isChangedUpTo(start) || ledger.entries.slice(0, covered).some((entry) => !decoder.isIntact(entry));
-    return { type: "read", replay, unusable: restart.skipped, lostSynced: opened.lostSynced || hasDamage };
+    const isFromSnapshot = replay.startedAt !== undefined && !isAtCheckpoint;
+    const lostSynced = opened.lostSynced || hasDamage;
+    return { type: "read", replay, isFromSnapshot, unusable: restart.skipped, lostSynced };
   } catch (error) {
     if (error instanceof FaultError) return { type: "damaged" };
     throw error;
+  }
+}
+
+/** A power failure never damages a checkpoint. So `LostPageError` is a bug, and ends the run. */
+function startsAtCheckpoint(
+  restart: Restart<StoredSnapshot>,
+  pages: SimulatedPages,
+  { entries, firstSeqno }: HostMachine["disk"]["ledger"],
+): boolean {
+  const checkpoint = readCheckpoint(pages.file);
+  if (checkpoint === undefined) return false;
+  const steps = restart.handleCheckpoint(checkpoint, entries[checkpoint.seqno - firstSeqno]);
+  for (let step = steps.next(); ; step = steps.next()) {
+    if (step.done !== true) continue;
+    if (step.value === undefined) pages.starts += 1;
+    else pages.rebuilds += 1;
+    return step.value === undefined;
   }
 }

@@ -101,12 +101,16 @@ export class SimulatedHost {
     if (this.#turnEndsMs !== undefined) return this.#turnEndsMs;
     if (this.#turnIsDue) return 0;
     const fetchedMs = Math.min(this.#fetching?.dueMs ?? Infinity, this.#skipping?.dueMs ?? Infinity);
-    return Math.min(this.#node.clock.timeOf(this.#untilMs), this.#node.disk.dueMs, this.#compareMs, fetchedMs);
+    const { clock, disk, pages } = this.#node;
+    const checkpointMs = pages?.isWaiting === false ? this.#core.checkpoints?.dueMs : undefined;
+    const untilMs = clock.timeOf(Math.min(this.#untilMs, checkpointMs ?? Infinity));
+    return Math.min(untilMs, disk.dueMs, pages?.dueMs ?? Infinity, this.#compareMs, fetchedMs);
   }
 
   start(start: Start, nowMs: number): void {
+    const { config, pages } = this.#node;
     const core = new NodeCore(
-      { ...this.#node.config, start, tellsHost: true, observe: this.#world.hasEvents !== false },
+      { ...config, start, pages: pages?.file, tellsHost: true, observe: this.#world.hasEvents !== false },
       this.#node.clock.read(nowMs),
     );
     this.#core = core;
@@ -143,6 +147,7 @@ export class SimulatedHost {
     for (const client of this.#sessions.values()) client.handleEnd();
     this.#sessions.clear();
     this.#node.disk.crash(how);
+    this.#node.pages?.crash();
     this.#committed = this.#node.disk.hardState.commitSeqno;
     this.#world.observer?.handleEnd(this.#node);
   }
@@ -208,6 +213,10 @@ export class SimulatedHost {
       const localMs = this.#readClock(nowMs);
       this.#carryOut(nowMs, localMs);
       this.#workDisk(nowMs, localMs);
+      const { disk, pages } = this.#node;
+      if (this.#core === undefined || pages?.work(this.#core, disk.syncedSeqno, nowMs, localMs) !== false) continue;
+      this.kill();
+      this.#node.onDownfall();
     }
   }
 

@@ -26,6 +26,7 @@ import {
   SimulatedHost,
   type SkipOutput,
 } from "./simulated-host.js";
+import { SimulatedPages } from "./simulated-pages.js";
 import { SimulatedPast } from "./simulated-past.js";
 import { SimulatedSnapshots, type SnapshotFile } from "./simulated-snapshots.js";
 import type { PowerLoss } from "./stored-ledger.js";
@@ -44,6 +45,7 @@ export interface JoinInfo {
 export interface SimulatedWorld extends HostWorld {
   /** Used only by the disk. */
   readonly random: SeededRandom;
+  readonly cacheBytes?: number | undefined;
   /** The node that answers at this API address. Without this, a node reads only its own disk. */
   nodeAt?(apiAddress: string): SimulatedNode | undefined;
 }
@@ -60,6 +62,8 @@ export type RestartOutcome = "up" | "unreadable" | "damaged" | "lost";
 export class SimulatedNode {
   readonly snapshots: SimulatedSnapshots;
   readonly disk: SimulatedDisk;
+  /** @internal An attested node has none, like a real one. */
+  readonly pages: SimulatedPages | undefined;
   readonly clock = new NodeClock();
   #config: SimulatedConfig;
   readonly #world: SimulatedWorld;
@@ -80,6 +84,8 @@ export class SimulatedNode {
     this.#world = world;
     this.disk = old?.disk ?? new SimulatedDisk(world.random);
     this.snapshots = old?.snapshots ?? new SimulatedSnapshots();
+    const { cacheBytes } = world;
+    this.pages = cacheBytes && !config.attested ? new SimulatedPages(config.suite, config.id, cacheBytes) : undefined;
     this.#past = old === undefined ? new SimulatedPast(this.disk.ledger) : old.#past;
     this.#host = new SimulatedHost(this, world, {
       read: (output) => this.#read(output),
@@ -174,6 +180,7 @@ export class SimulatedNode {
 
   start(start: Start, nowMs: number): void {
     this.snapshots.discard();
+    if (!("replay" in start)) this.pages?.discardFrom(0);
     if (start.type === "join") this.#knownNodes = start.nodes;
     this.#host.start(start, nowMs);
     this.#tellHeld(nowMs);
@@ -181,7 +188,7 @@ export class SimulatedNode {
 
   /** Starts again with the data on its disk. */
   restart(nowMs: number): RestartOutcome {
-    const found = readBack(this.config, this.disk, this.snapshots);
+    const found = readBack(this);
     if (found.type !== "read") return found.type;
     if (found.lostSynced) return "lost";
     this.#begin(found, nowMs);
@@ -195,7 +202,7 @@ export class SimulatedNode {
    */
   recover(nowMs: number, { former = 0, fromBackup }: { former?: number; fromBackup?: true } = {}): RestartOutcome {
     const { suite, id, keyPair } = this.config;
-    const found = readBack(this.config, this.disk, this.snapshots, "recover");
+    const found = readBack(this, "recover");
     if (found.type !== "read") return found.type;
     const service = newServiceKeys(suite, { former });
     const certificate = endorseNode(suite, service, { id, publicKey: keyPair.publicKey, hosts: [] });
@@ -215,7 +222,7 @@ export class SimulatedNode {
     this.snapshots.keep(snapshot);
     this.disk.startOver(snapshot.seqno, info.view);
     this.#past.replaceArchive([]);
-    const found = readBack(this.config, this.disk, this.snapshots);
+    const found = readBack(this);
     if (found.type !== "read") throw new Error(`a valid snapshot cannot be used: ${found.type}`);
     this.#begin(found, nowMs);
   }
@@ -224,7 +231,7 @@ export class SimulatedNode {
   inherit(info: JoinInfo, nowMs: number): void {
     this.#knownNodes = info.nodes;
     this.disk.passOn(info.view);
-    const found = readBack(this.config, this.disk, this.snapshots);
+    const found = readBack(this);
     if (found.type === "read" && !found.lostSynced) {
       this.#begin(found, nowMs);
       return;
@@ -235,8 +242,8 @@ export class SimulatedNode {
     this.start({ type: "join", ...info }, nowMs);
   }
 
-  #begin({ replay, unusable }: Extract<ReadBack, { type: "read" }>, nowMs: number): void {
-    if (replay.startedAt !== undefined) this.#startsFromSnapshot += 1;
+  #begin({ replay, unusable, isFromSnapshot }: Extract<ReadBack, { type: "read" }>, nowMs: number): void {
+    if (isFromSnapshot) this.#startsFromSnapshot += 1;
     this.#unusableSnapshots += unusable;
     this.start({ type: "resume", replay, nodes: this.#knownNodes }, nowMs);
   }
@@ -351,7 +358,7 @@ export class SimulatedNode {
     this.snapshots.keep(file);
     this.#past.setAside(committed);
     disk.ledger.startOver(file.seqno);
-    const found = readBack(this.config, disk, this.snapshots);
+    const found = readBack(this);
     if (found.type !== "read") throw new Error(`a valid snapshot cannot be used: ${found.type}`);
     this.#begin(found, nowMs);
     return true;

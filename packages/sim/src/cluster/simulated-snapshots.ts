@@ -104,15 +104,15 @@ export class SimulatedSnapshots {
 }
 
 /** What a node needs to start from a snapshot. */
-export type SnapshotKeys = Pick<CoreConfig, "suite" | "app" | "ledgerSecrets">;
+export type SnapshotKeys = Pick<CoreConfig, "suite" | "app" | "ledgerSecrets" | "pages">;
 
 /** @returns undefined when these secrets do not decrypt the snapshot. */
 export function openSnapshot(
   { seqno, bytes }: SnapshotFile,
-  { suite, app, ledgerSecrets }: SnapshotKeys,
+  { suite, app, ledgerSecrets, pages }: SnapshotKeys,
 ): StartSnapshot | undefined {
   try {
-    const state = new SnapshotState(app.indexedMaps);
+    const state = new SnapshotState(app.indexedMaps, pages);
     const base = snapshotBase(suite, decodeSnapshot(suite, new LedgerSecrets(ledgerSecrets), bytes, state.take));
     return base.seqno === seqno ? state.end(base) : undefined;
   } catch (error) {

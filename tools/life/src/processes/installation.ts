@@ -42,6 +42,7 @@ export async function install(dir: string, release: string, version: number): Pr
     return { release, command, flags, node };
   }
   // No client repeats the first writes, so a busy machine must not cause an election then.
-  const times = release === TODAY ? ["--upgrade-after", "1s", "--replace-after", "3s"] : ["--election-timeout", "5000"];
-  return { release, command, flags: [...flags, ...times], node: command };
+  const today = ["--upgrade-after", "1s", "--replace-after", "3s", "--cache-mb", "1"];
+  const own = release === TODAY ? today : ["--election-timeout", "5000"];
+  return { release, command, flags: [...flags, ...own], node: command };
 }

@@ -54,6 +54,8 @@ export class SimulatedWorld implements World {
       seed,
       shares: true,
       snapshotEvery: SNAPSHOT_EVERY,
+      // A cache of a few pages makes a life slower, so only every fifth one has it.
+      ...(seed % 5 === 0 && { cacheBytes: 64 * 1024 }),
       upgradeAfterMs: 1_000,
       replaceAfterMs: 2_000,
       costs: this.#costs,
