@@ -5,6 +5,7 @@ import { benchAudit } from "./audit/index.js";
 import { benchCatchUp } from "./catch-up/index.js";
 import { benchChannel } from "./channel/index.js";
 import { benchEmbedded } from "./embedded/index.js";
+import { benchLarge } from "./embedded/large.js";
 import { conditionsNow, openTable, publish, writeFigures } from "./figures.js";
 import { benchLedger } from "./ledger/index.js";
 import { buildEtcdGenerator } from "./load/etcd-generator.js";
@@ -77,6 +78,11 @@ bench("embedded", "a ledger inside one program beside SQLite")
   .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
   .action((options: Options & { readonly project: string }) =>
     print(benchEmbedded(options.quick, options.project), options),
+  );
+bench("large", "a ledger with ten million events beside SQLite; it takes one or two hours and 30 GB")
+  .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
+  .action((options: Options & { readonly project: string }) =>
+    print(benchLarge(options.quick, options.project), options),
   );
 
 program

@@ -1,12 +1,11 @@
 /**
  * An embedded ledger beside SQLite. Both run from an installed package, as a user's program does.
  */
-import { execFile } from "node:child_process";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { withDirectory } from "../measure/directory.js";
 import { type Measure, type Section, verdict } from "../measure/report.js";
 import { Rounds } from "../measure/rounds.js";
+import { runNode } from "./run-node.js";
 
 const SQLITE = "SQLite";
 const GATHERING = "sealane, gathering";
@@ -30,13 +29,10 @@ const ONCE = `await put("key", Math.random()); await close(); console.log(proces
 export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGenerator<Section> {
   yield await withDirectory(async (directory) => {
     const run = (name: keyof typeof OPENING, program: string, path: string) =>
-      runNode(["--input-type=module", "-e", `${OPENING[name]}\n${program}`, join(directory, `${name}-${path}`)]);
-    async function runNode(args: readonly string[]) {
-      // A variable such as NODE_EXTRA_CA_CERTS can triple the time of an empty program.
-      const options = { cwd: project, env: {} };
-      const beganMs = performance.now();
-      const { stdout } = await promisify(execFile)(process.execPath, args, options);
-      return { ms: performance.now() - beganMs, printed: Number(stdout) };
+      runHere(["--input-type=module", "-e", `${OPENING[name]}\n${program}`, join(directory, `${name}-${path}`)]);
+    async function runHere(args: readonly string[]) {
+      const { ms, stdout } = await runNode(project, args);
+      return { ms, printed: Number(stdout) };
     }
     const rounds = isQuick ? 3 : 7;
     let runs = 0;
@@ -47,10 +43,10 @@ export async function* benchEmbedded(isQuick: boolean, project: string): AsyncGe
     const [lone, many] = [await writes(1), await writes(256)];
     const starts = await Rounds.run(["sealane", SQLITE, EMPTY], 3 * rounds, (name) => run(name, ONCE, "small"));
     const commands = await Rounds.run(["sealane", EMPTY], 3 * rounds, async (name) => {
-      return (await runNode(name === EMPTY ? ["-e", ""] : [COMMAND, "--version"])).ms;
+      return (await runHere(name === EMPTY ? ["-e", ""] : [COMMAND, "--version"])).ms;
     });
     const temporaries = await Rounds.run(["first", "later"], rounds, async (name) => {
-      return (await runNode(["--input-type=module", "-e", temporary(name === "first" ? 1 : 5)])).printed;
+      return (await runHere(["--input-type=module", "-e", temporary(name === "first" ? 1 : 5)])).printed;
     });
     const measures: Measure[] = [
       ...lone.names.flatMap((contestant) => [
