@@ -64,7 +64,7 @@ export class Indexes {
     return Array.from(this.#maps, ([map, { definition }]) => ({ map, definition }));
   }
 
-  /** Whether the definition of a map's indexes has all code that decides the place of an entry. */
+  /** Whether the definition has all code that places a map's entries, apart from its schema. */
   isDefinitionWhole(map: string): boolean {
     return this.#maps.get(map)?.isDefinitionWhole === true;
   }

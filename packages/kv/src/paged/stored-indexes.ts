@@ -21,7 +21,7 @@ const SAMPLE_ENTRIES = 64;
 /** Deriving this many entries takes some milliseconds. */
 const STEP_ENTRIES = 256;
 
-/** What takes a start long: it goes through every entry of this map. */
+/** A start goes through every entry of this map, which can take long. */
 export interface IndexWork {
   readonly map: string;
   readonly type: "compare" | "derive";
@@ -42,7 +42,7 @@ export function indexesToStore({ indexes, committed }: Maps, undeclared: readonl
 }
 
 /**
- * Yields at each pause of a long work.
+ * Yields at each pause while it goes through a whole map.
  * @param random - Returns a random number below its argument.
  * @returns the indexes that stay although the program does not declare them.
  */

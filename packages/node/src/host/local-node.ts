@@ -68,7 +68,7 @@ export class LocalNode implements RunningNode {
   /** Set when the node writes to its directory that it was removed. */
   #notingRetired: Promise<void> | undefined;
   #stop: Promise<void> | undefined;
-  /** When the page file has lost a page. */
+  /** The times at which the page file has lost a page, within the last hour. */
   #lossesMs: number[] = [];
 
   private constructor(setup: Setup, ports: NodePorts) {
