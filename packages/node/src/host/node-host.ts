@@ -9,8 +9,7 @@ import { setImmediate } from "node:timers";
 import { pemEncode } from "@sealane/crypto";
 import type { Frame, FrameVerdict } from "@sealane/transport";
 import type { NodeState } from "@sealane/wire/api";
-import { SESSION_END } from "@sealane/wire/session";
-import { stopping, undecided } from "../base/errors.js";
+import { stopping } from "../base/errors.js";
 import { type Answer, type ClientConnection, type ClientRequest, refusal } from "../base/request.js";
 import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import type { Input } from "../core/input.js";
@@ -27,6 +26,7 @@ import { type Storage, storageOf } from "./directory/storage.js";
 import { issuerFollower } from "./issuer-keys.js";
 import { askNetwork, otherUrls } from "./joining/ask-network.js";
 import type { Asker } from "./joining/node-client.js";
+import { OpenCalls } from "./open-calls.js";
 import { pastEndpoint } from "./past/past-endpoint.js";
 import { PastHost } from "./past/past-host.js";
 import type { NodePorts } from "./ports.js";
@@ -38,7 +38,6 @@ import { ticker } from "./ticker.js";
 import { timeKeeper } from "./time-keeper.js";
 
 const WORK: Input = { type: "work" };
-const RESTARTS = "This node has found its page file damaged, and starts again.";
 
 export class NodeHost {
   readonly core: NodeCore;
@@ -61,10 +60,7 @@ export class NodeHost {
   readonly #snapshots: ReturnType<typeof snapshotEndpoint>;
   readonly #past: PastHost;
   readonly #pastEndpoint: ReturnType<typeof pastEndpoint>;
-  readonly #answers = new Map<number, { readonly resolve: (answer: Answer) => void; readonly isRead: boolean }>();
-  #nextRequestId = 0;
-  readonly #sessions = new Map<number, SessionLink>();
-  #nextSession = 0;
+  readonly #calls = new OpenCalls(this);
   #turnIsDue = false;
   readonly #ticker: ReturnType<typeof ticker>;
   readonly #time: ReturnType<typeof timeKeeper>;
@@ -133,6 +129,11 @@ export class NodeHost {
     return this.#lastState;
   }
 
+  /** Aborted when this host begins to stop. */
+  get stopping(): AbortSignal {
+    return this.#stopping.signal;
+  }
+
   get keyring(): Keyring {
     return this.#keyring;
   }
@@ -194,35 +195,12 @@ export class NodeHost {
    * @param gone - Aborted when the client disconnects. Then the promise never settles.
    */
   handleRequest(request: Omit<ClientRequest, "id">, gone?: AbortSignal): Promise<Answer> {
-    if (this.#stopped) return Promise.resolve(refusal(stopping()));
-    const id = this.#nextRequestId++;
-    return new Promise((resolve) => {
-      this.#answers.set(id, { resolve, isRead: request.method === "GET" || request.method === "HEAD" });
-      gone?.addEventListener("abort", () => {
-        if (this.#answers.delete(id)) this.handle({ type: "gone", id });
-      });
-      this.handle({ type: "request", request: { ...request, id } });
-    });
+    return this.#stopped ? Promise.resolve(refusal(stopping())) : this.#calls.request(request, gone);
   }
 
   /** @returns undefined if this node is stopping. */
   openSession(caller: ClientConnection, link: SessionLink): OpenSession | undefined {
-    if (this.#stopped) return undefined;
-    const { core } = this;
-    const session = this.#nextSession++;
-    this.#sessions.set(session, link);
-    this.handle({ type: "session-opened", session, caller });
-    return {
-      get isBusy() {
-        return core.isBusy(session);
-      },
-      handleMessage: (message) => this.handle({ type: "session-message", session, message }),
-      handleBlocked: (isBlocked) => this.handle({ type: "session-blocked", session, isBlocked }),
-      handleClosed: () => {
-        this.#sessions.delete(session);
-        this.handle({ type: "session-closed", session });
-      },
-    };
+    return this.#stopped ? undefined : this.#calls.openSession(caller, link);
   }
 
   /**
@@ -247,13 +225,7 @@ export class NodeHost {
       this.#stopped = true;
       this.#ticker.stop();
       this.#time.stop();
-      // If the core failed, nobody knows the outcome of a request. Then the client gets no answer,
-      // and its connection closes. Only after a lost page do the ports stay open.
-      for (const { resolve, isRead } of this.#answers.values())
-        if (isSound || this.#hasLostPage)
-          resolve(refusal(isSound || isRead ? stopping() : undecided(RESTARTS, undefined)));
-      this.#answers.clear();
-      for (const link of this.#sessions.values()) link.end(SESSION_END.stopping, "This node is stopping.");
+      this.#calls.end({ isSound, hasLostPage: this.#hasLostPage });
     }
     this.#site.dataDir.room.end();
     await this.#past.stop();
@@ -381,14 +353,9 @@ export class NodeHost {
         for (const address of output.addresses) void this.#inquire(address);
         break;
       case "respond":
-        this.#answers.get(output.id)?.resolve(output);
-        this.#answers.delete(output.id);
-        break;
       case "session-message":
-        this.#sessions.get(output.session)?.send(output.message);
-        break;
       case "session-end":
-        this.#sessions.get(output.session)?.end(output.code, output.reason);
+        this.#calls.carryOut(output);
         break;
       case "fetch-keys":
         this.#issuers.get(output.issuer)?.fetchNow();
