@@ -10,7 +10,7 @@ import { seqno as brandSeqno, type MapWrites, type Seqno, type TxId, type View, 
 import { checkWriteSet } from "./check.js";
 import { Copies } from "./copies.js";
 import { copiedMaps, type IterableMap, installMaps, type WholeMap } from "./deprecated/whole-maps.js";
-import { assert, KvError } from "./errors.js";
+import { KvError } from "./errors.js";
 import { Indexes, isIndex, leftOutName } from "./indexes.js";
 import { type CommittedEntry, type Installation, installation, type ViewAt } from "./installation.js";
 import type { IndexedMap } from "./map-handle.js";
@@ -198,8 +198,7 @@ export class Store {
    * memory for what changes meanwhile.
    */
   keepCommitted(): KeptState {
-    assert(this.paged === undefined, "a store with a page file is copied, not kept");
-    const pin = this.#maps.pages.slots.pin();
+    const pin = this.#maps.pages.lock();
     let isKept = true;
     return {
       maps: [...this.#maps.committed]

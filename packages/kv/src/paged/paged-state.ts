@@ -63,6 +63,11 @@ export class PagedState {
     };
   }
 
+  /** Whether a snapshot can use `keepCommitted` of the store, which is cheaper than a copy. */
+  get canKeep(): boolean {
+    return this.#maps.pages.canLock;
+  }
+
   get hasCheckpoint(): boolean {
     return this.#last !== undefined;
   }

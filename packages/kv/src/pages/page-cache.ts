@@ -7,6 +7,7 @@
  */
 import { PAGE_BYTES } from "./page.js";
 import type { PageFile, PageRef } from "./page-file.js";
+import type { SlotSet } from "./slots.js";
 import { ValueMemory } from "./value-memory.js";
 
 /** Free memory that stays allocated: 4 MiB, which writes use while they wait for their commit. */
@@ -52,6 +53,8 @@ export class PageCache {
   evictions = 0;
   /** How many pages here the file lacks. */
   unwritten = 0;
+  /** The hand leaves these pages. Invariant: they alone are within the bound. */
+  locked: SlotSet | undefined;
 
   constructor(file: PageFile | undefined) {
     this.#file = file;
@@ -129,7 +132,7 @@ export class PageCache {
     for (let skips = 0; this.#bytes > this.#bytesMax && skips < TRIM_SKIPS_MAX; ) {
       this.#hand = (this.#hand + 1) & (this.#buckets.length - 1);
       for (let page = this.#buckets[this.#hand], next = page?.next; page; page = next, next = page?.next) {
-        if (page.wasUsed) page.wasUsed = false;
+        if (page.wasUsed || this.locked?.has(page.slot) === true) page.wasUsed = false;
         else if ((!page.isInFile && --this.#skipsLeft > 0) || !this.write(page)) skips += 1;
         else {
           this.remove(page);

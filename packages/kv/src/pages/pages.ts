@@ -7,10 +7,15 @@
  * replaced it is committed, and nobody has pinned an older version.
  */
 import { assert } from "../errors.js";
-import { clearPage, PAGE_BYTES } from "./page.js";
+import { clearPage, PAGE_BYTES, PAGE_ENTRIES_MAX } from "./page.js";
 import { CachedPage, type Page, PageCache } from "./page-cache.js";
-import { type PageFile, type PageRef, slotsFor } from "./page-file.js";
+import { type PageFile, type PageRef, SLOT_BYTES, slotsFor } from "./page-file.js";
 import { type SlotSet, Slots } from "./slots.js";
+
+/** A snapshot sorts the places of entries as numbers of 32 bits. */
+const LOCKED_SLOTS_END = 2 ** 32 / PAGE_ENTRIES_MAX;
+/** One step of a snapshot may have to read this many, which takes some milliseconds. */
+const MISSING_SLOTS_MAX = 256;
 
 /** An empty leaf. Every empty map has this page, and no file holds it. */
 export const EMPTY: PageRef = { slot: 0, version: 0 };
@@ -105,14 +110,35 @@ export class Pages {
       const isFree = this.slots.retire(slot, replaced[index + 1] ?? 0);
       if (!isFree) this.held += 1;
       const page = this.cache.find(slot);
-      if (page !== undefined && (isFree || page.isInFile)) this.cache.remove(page);
+      if (page === undefined) continue;
+      if (isFree || (page.isInFile && this.cache.locked?.has(slot) !== true)) this.cache.remove(page);
     }
     created.length = 0;
     replaced.length = 0;
   }
 
+  /** Whether nearly all committed pages are in memory, and leave half of the cache to others. */
+  get canLock(): boolean {
+    if (this.file === undefined) return true;
+    const { committed, end } = this.slots;
+    let missing = committed.size;
+    if (2 * missing * SLOT_BYTES > this.file.storage.cacheBytes || end > LOCKED_SLOTS_END) return false;
+    this.cache.forEach(({ slot, bytes }) => {
+      if (committed.has(slot)) missing -= slotsFor(bytes.length);
+    });
+    return missing <= MISSING_SLOTS_MAX && this.cache.locked === undefined;
+  }
+
+  /** Pins the committed version. None of its pages leaves the memory until `unpin`. */
+  lock(): SlotSet {
+    assert(this.canLock, "a state that does not fit the cache is copied, not kept");
+    this.cache.locked = this.slots.pin();
+    return this.cache.locked;
+  }
+
   /** Frees the pages that only this pin of `slots` has kept. */
   unpin(pin: SlotSet): void {
+    if (this.cache.locked === pin) this.cache.locked = undefined;
     this.slots.unpin(pin);
     this.cache.forEach((page) => {
       if (!this.slots.isTaken(page.slot)) this.cache.remove(page);

@@ -32,6 +32,13 @@ export class SlotSet {
     return this.#bits.subarray(0, length);
   }
 
+  /** This takes time for each slot. */
+  get size(): number {
+    let size = 0;
+    for (let index = 0; index < this.#bits.length; index++) size += bitCount(this.byteAt(index));
+    return size;
+  }
+
   has(slot: number): boolean {
     return (this.byteAt(slot >>> 3) & (1 << (slot & 7))) !== 0;
   }
@@ -80,7 +87,7 @@ export class Slots {
   /** Invariant: it includes `#committed` and all of `#pins`. */
   readonly #taken: SlotSet;
   readonly #pins: SlotSet[] = [];
-  #takenCount = 0;
+  #takenCount: number;
   /** Where the searches for one slot and for a row continue. */
   #nextSingle = FIRST_SLOT;
   #nextRow = FIRST_SLOT;
@@ -89,8 +96,11 @@ export class Slots {
   constructor(committed = new SlotSet()) {
     this.#committed = committed;
     this.#taken = committed.copy();
-    const { bits } = committed;
-    for (let index = 0; index < bits.length; index++) this.#takenCount += bitCount(bits[index] ?? 0);
+    this.#takenCount = committed.size;
+  }
+
+  get committed(): Pick<SlotSet, "has" | "size"> {
+    return this.#committed;
   }
 
   get takenCount(): number {

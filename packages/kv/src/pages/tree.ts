@@ -121,10 +121,7 @@ export class Tree {
     }
   }
 
-  /**
-   * All places of a version, in the order of their keys. The version must stay while this runs, and
-   * the store must have no file.
-   */
+  /** All places of a locked version, in the order of their keys. */
   *places(root: PageRef): Generator<EntryAddress, void, undefined> {
     const { slot, bytes } = this.#pages.at(root);
     const isLeaf = levelOf(bytes) === 0;

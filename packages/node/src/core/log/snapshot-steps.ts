@@ -12,7 +12,8 @@ export type SnapshotSteps = Generator<Uint8Array | undefined, SnapshotDigest, un
 /** @param at - The last committed entry. Take the first step before the next commit. */
 export function* snapshotStepsAt(state: LogState, at: Seqno): SnapshotSteps {
   const { suite, store, ledger, secrets } = state;
-  if (store.paged === undefined) return yield* snapshotSteps(suite, secrets.current, state.snapshotInput(at));
+  if (store.paged === undefined || store.paged.canKeep)
+    return yield* snapshotSteps(suite, secrets.current, state.snapshotInput(at));
   const start = { seqno: at, leaf: ledger.leaf(at), viewHistory: ledger.viewHistory(at) };
   const copy = store.paged.copyCommitted(SNAPSHOT_RANKING);
   try {
