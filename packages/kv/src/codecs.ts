@@ -70,7 +70,7 @@ export const u64: Codec<number> = withForm<Codec<number>>("u64", {
 export function json<T>(parse: (value: unknown) => T, options: { readonly numbers?: "exact" } = {}): Codec<T> {
   const [write, readNumber] =
     options.numbers === "exact" ? [canonicalExactJson, exactNumber] : [canonicalJson, onlyNumber];
-  return withForm<Codec<T>>("json", {
+  const codec: Codec<T> = {
     encode: (value) => utf8(write(value)),
     decode(bytes) {
       const value: unknown = orMalformed("bytes that are not JSON, or a number that it would round", () =>
@@ -78,7 +78,8 @@ export function json<T>(parse: (value: unknown) => T, options: { readonly number
       );
       return orMalformed("JSON with another structure", () => parse(value));
     },
-  });
+  };
+  return withForm("json", codec, [parse, options.numbers]);
 }
 
 function encodeText(text: string): Uint8Array {

@@ -5,12 +5,25 @@ export interface Encoder {
   encode(value: never): Uint8Array;
 }
 
+interface Coder extends Encoder {
+  decode(bytes: Uint8Array): unknown;
+}
+
 /** By `encode`, so that a copy of a codec keeps its form only if it writes the same bytes. */
 const forms = new WeakMap<object, CodecForm>();
 
-export function withForm<C extends Encoder>(form: CodecForm, codec: C): C {
+/** By each function of a built-in codec: the functions and options that a program has given it. */
+const givens = new WeakMap<object, readonly unknown[]>();
+
+export function withForm<C extends Coder>(form: CodecForm, codec: C, given: readonly unknown[] = []): C {
   forms.set(codec.encode, form);
+  givens.set(codec.encode, given).set(codec.decode, given);
   return codec;
+}
+
+/** The functions and options of a program that decide what a codec does, such as its schema. */
+export function givenTo({ encode, decode }: Coder): unknown[] {
+  return [...new Set([encode, decode].flatMap((each) => givens.get(each) ?? each))];
 }
 
 /** Names a built-in codec, as proofs do. @returns undefined for a codec of your own. */

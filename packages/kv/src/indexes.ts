@@ -14,7 +14,7 @@ import { equalBytes, type MapWrites } from "@sealane/wire";
 import { checkKey } from "./check.js";
 import { type Codec, rawBytes } from "./codecs.js";
 import { KvError } from "./errors.js";
-import { formOf } from "./forms.js";
+import { formOf, givenTo } from "./forms.js";
 import type { IndexedMap } from "./map-handle.js";
 import { tuple } from "./ordered-codecs.js";
 import { isSelfContained } from "./paged/self-contained.js";
@@ -64,7 +64,7 @@ export class Indexes {
     return Array.from(this.#maps, ([map, { definition }]) => ({ map, definition }));
   }
 
-  /** Whether the definition has all code that places a map's entries, apart from its schema. */
+  /** Whether the definition changes with everything that places a map's entries. */
   isDefinitionWhole(map: string): boolean {
     return this.#maps.get(map)?.isDefinitionWhole === true;
   }
@@ -179,6 +179,10 @@ class IndexesOfMap {
 
   constructor(handle: IndexedMap) {
     const indexes = Object.entries(handle.indexes ?? {});
+    // Two versions such as NaN would look equal, and so keep an index that has changed.
+    const [invalid] = indexes.find(([, { version }]) => version !== undefined && !Number.isFinite(version)) ?? [];
+    if (invalid !== undefined)
+      throw new TypeError(`the version of the index ${invalid} of map ${handle.name} must be a number`);
     this.#handle = handle;
     this.names = indexes.map(([name]) => handle.name + SEPARATOR + name);
     this.#places = indexes.map(([, { key: codec, of }]) => {
@@ -195,15 +199,21 @@ class IndexesOfMap {
 
   get definition(): string {
     const { key, value, indexes = {} } = this.#handle;
-    const own = Object.entries(indexes).map(([name, index]) => [name, textOf(index.key), String(index.of)]);
+    const own = Object.entries(indexes).map(([name, index]) => [
+      name,
+      textOf(index.key),
+      String(index.of),
+      index.version,
+    ]);
     return JSON.stringify([textOf(key), textOf(value), own]);
   }
 
   get isDefinitionWhole(): boolean {
     const { key, value, indexes = {} } = this.#handle;
-    const own = Object.values(indexes);
-    const codecs = [key, value, ...own.map((index) => index.key)];
-    return codecs.every((codec) => isBuiltIn(formOf(codec))) && own.every(({ of }) => isSelfContained(String(of)));
+    return Object.values(indexes)
+      .filter(({ version }) => version === undefined)
+      .flatMap((index) => [index.of, ...[key, value, index.key].flatMap(givenTo)])
+      .every((given) => typeof given !== "function" || isSelfContained(String(given)));
   }
 
   /** The places of an entry in the indexes. Undefined where it has none. */
@@ -221,12 +231,8 @@ class IndexesOfMap {
   }
 }
 
-function isBuiltIn(form: unknown): boolean {
-  return Array.isArray(form) ? form.every(isBuiltIn) : form !== undefined && form !== null;
-}
-
 function textOf(codec: Codec<unknown>): unknown {
-  return formOf(codec) ?? [String(codec.encode), String(codec.decode)];
+  return [formOf(codec), ...givenTo(codec).map(String)];
 }
 
 function attempt<T>(run: () => T): T | Misfit {

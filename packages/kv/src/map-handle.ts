@@ -18,6 +18,11 @@ export interface Index<K, V, By> {
    * for the same entry, so the result must depend on nothing else.
    */
   of(value: V, key: K): By | undefined;
+  /**
+   * Your promise to change this number whenever a stored entry could get another place, through
+   * `of` or through the map's schema. A node then starts without reading the whole map.
+   */
+  readonly version?: number | undefined;
 }
 
 type Indexed<K, V, I> = { readonly [Name in keyof I]: Index<K, V, I[Name]> };

@@ -11,7 +11,7 @@
  */
 import type { Codec } from "./codecs.js";
 import { KvError } from "./errors.js";
-import { formOf, withForm } from "./forms.js";
+import { formOf, givenTo, withForm } from "./forms.js";
 
 const ZERO = 0x80;
 const PART_END = 1;
@@ -51,7 +51,7 @@ export function tuple<T extends readonly unknown[]>(...parts: { readonly [I in k
   const encode = (values: readonly unknown[]): Uint8Array =>
     joined(values.map((value, index) => codecAt(parts, index).encode(value)));
   const form = parts.map((part: Codec<unknown>) => formOf(part) ?? null);
-  return withForm<Codec<T>>(form, {
+  const codec: Codec<T> = {
     encode(values) {
       if (values.length === parts.length) return encode(values);
       throw new KvError("malformed", `codec refused a key of ${values.length} parts instead of ${parts.length}`);
@@ -62,7 +62,8 @@ export function tuple<T extends readonly unknown[]>(...parts: { readonly [I in k
       if (values.length !== parts.length) throw malformed();
       return values as unknown as T; // one value of each codec, in their order
     },
-  });
+  };
+  return withForm(form, codec, parts.flatMap(givenTo));
 }
 
 function codecAt(parts: readonly Codec<unknown>[], index: number): Codec<unknown> {

@@ -190,6 +190,29 @@ test.each([
   expect(store.paged.cache.stateBytes).toBeLessThan(before - 100 * SLOT);
 });
 
+test("a state that fits the cache is kept without a copy, also while the store outgrows the cache", () => {
+  const world = new World(1, new Disk(128 * SLOT));
+  const { store } = world;
+  world.write(40);
+  world.checkpoint();
+  const state = [...world.states.at(-1)].sort(([a], [b]) => (a < b ? -1 : 1));
+  expect(store.paged.canKeep).toBe(true);
+  const { maps, release } = store.keepCommitted();
+  const [{ entries }] = maps;
+  const places = [...entries.keys()];
+  const borrowed = places.map((place) => entries.at(place));
+  for (let round = 0; round < 40; round++) {
+    world.write(40);
+    if (round % 10 === 9) world.checkpoint();
+  }
+  for (const found of [borrowed, places.map((place) => entries.at(place))])
+    expect(found.map(({ key, value }) => [`${Buffer.from(key)}`, `${Buffer.from(value)}`])).toEqual(state);
+  expect(store.paged.cache.bytes).toBeLessThan(140 * SLOT);
+  release();
+  expect(store.paged.canKeep).toBe(false);
+  world.check();
+});
+
 describe("an index in a checkpoint", () => {
   const indexedBy = (of) => map("notes", { key: utf8Text, value: utf8Text, indexes: { start: { key: utf8Text, of } } });
 
@@ -233,6 +256,48 @@ describe("an index in a checkpoint", () => {
     const world = large(parsedBy((text) => text));
     expect(world.restart([parsedBy((text) => text)])).toEqual([]);
     expect(world.restart([parsedBy((text) => `0${text}`)])).toEqual(["derive notes"]);
+  });
+
+  const moving = (special) => (text) => (text === special ? "moved" : text);
+  const movedIn = ({ store }, handle) =>
+    Array.from(
+      store
+        .read("latest")
+        .map(handle)
+        .entriesBy("start", { prefix: ["mov"] }),
+      ([[, key]]) => key,
+    );
+
+  test.each([
+    ["a schema", (parse) => json(parse)],
+    ["a function around a schema", (parse) => json((value) => parse(value))],
+    ["a bound function", (parse) => json(parse.bind(null))],
+    ["a changed copy of a codec", (parse) => ({ ...utf8Text, decode: json(parse).decode })],
+  ])("is derived again if %s moves a single entry of a large map", (_, codecOf) => {
+    const [before, after] = ["none", "1077"].map((text) => map("notes", { ...notes, value: codecOf(moving(text)) }));
+    const world = large(before);
+    expect(world.restart([before])).toEqual(["compare notes"]);
+    expect(world.restart([after])).toEqual(["compare notes", "derive notes"]);
+    expect(movedIn(world, after)).toEqual(["key 77"]);
+  });
+
+  const inVersion = (version, parse) =>
+    map("notes", {
+      key: utf8Text,
+      value: json((text) => parse(text)),
+      indexes: { start: { ...notes.indexes.start, version } },
+    });
+
+  test("with a version is not read until that changes, or a sample shows that it should have", () => {
+    const world = large(inVersion(1, moving("none")));
+    expect(world.restart([inVersion(1, moving("none"))])).toEqual([]);
+    expect(world.restart([inVersion(1, (text) => `0${text}`)])).toEqual(["derive notes"]);
+    const second = inVersion(2, moving("1077"));
+    expect([world.restart([second]), movedIn(world, second)]).toEqual([["derive notes"], ["key 77"]]);
+  });
+
+  test.each([Number.NaN, null, "1", () => 1])("cannot have the version %s", (version) => {
+    expect(() => large(inVersion(version, String))).toThrow(TypeError);
   });
 
   test("outlasts a program without it, unless that program changes the map", () => {

@@ -1,10 +1,10 @@
 /**
  * Makes the indexes in a checkpoint fit the program that starts from it.
  *
- * An index stays if its functions have the same source text, and still give the stored places.
- * Otherwise it is derived again from its map. A function that uses a constant or another function
- * may have changed behind the same text, so it runs on every entry. For any other function a sample
- * is enough. It only has to notice a schema that parses values in another way.
+ * An index stays if it has the same version, its functions have the same source text, and they
+ * still give the stored places. Otherwise it is derived again from its map. A function that uses a
+ * constant or a schema may have changed behind the same text. So it runs on every entry, unless the
+ * index has a version. A sample then notices most changes for which somebody forgot the version.
  *
  * An index that the program does not declare stays until its map changes, because a tool without
  * the application may open a folder too.
