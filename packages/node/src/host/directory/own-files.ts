@@ -18,6 +18,7 @@ import { readSmallFile } from "./small-files.js";
 export class OwnFiles {
   readonly #dataDir: DataDir;
   readonly #ledger: Pick<FileLedger, "filesAfter">;
+  readonly #paths: { readonly ledgerPath: string; readonly keysPath: string };
   /** When the folder of chunks and the file with the keys were last found right. */
   #chunksMark: string | undefined;
   #keysMark: string | undefined;
@@ -29,6 +30,7 @@ export class OwnFiles {
   constructor(dataDir: DataDir, ledger: Pick<FileLedger, "filesAfter">) {
     this.#dataDir = dataDir;
     this.#ledger = ledger;
+    this.#paths = { ledgerPath: dataDir.ledgerPath, keysPath: join(dataDir.path, PRIVATE_FILE) };
   }
 
   get areLost(): boolean {
@@ -41,7 +43,8 @@ export class OwnFiles {
    */
   async check(): Promise<void> {
     if (this.#error !== undefined) throw this.#error;
-    const { path, ledgerPath, keyFiles, disk } = this.#dataDir;
+    const { keyFiles, disk } = this.#dataDir;
+    const { ledgerPath, keysPath } = this.#paths;
     const chunksMark = markOf((await this.#status(ledgerPath)) ?? this.#fail(ledgerPath, "removed"));
     for (const last of this.#ledger.filesAfter(Number.POSITIVE_INFINITY))
       this.#require(last, await this.#status(last.path));
@@ -49,7 +52,6 @@ export class OwnFiles {
     this.#chunksMark = chunksMark;
 
     if (keyFiles === undefined) return;
-    const keysPath = join(path, PRIVATE_FILE);
     const keysMark = markOf(await this.#status(keysPath));
     if (keysMark === this.#keysMark) return;
     const keys = await readSmallFile(disk, keysPath);

@@ -143,10 +143,12 @@ export function storageOf(
   }
 
   async function carryOut(group: readonly StorageOutput[]): Promise<void> {
-    await dataDir.room.use(async () => {
-      await dataDir.checkLately();
-      await own.check();
-    });
+    if (changesLedger(group)) {
+      await dataDir.room.use(async () => {
+        await dataDir.checkLately();
+        await own.check();
+      });
+    }
     let token: number | undefined;
     let isUrgent = false;
     let boundTo: number | undefined;
@@ -205,6 +207,12 @@ export function storageOf(
     if (boundTo !== undefined) handlers.onBound(boundTo);
     // No acknowledgement depends on the hint, so it comes last.
     if (hintIsDue()) await writeState();
+  }
+
+  /** A commit alone only renames finished chunks. Each lone write ends with such a group. */
+  function changesLedger(group: readonly StorageOutput[]): boolean {
+    if (group.some((output) => output.type !== "commit" || output.reconfigures)) return true;
+    return ledger.filesAfter(ledger.committedSeqno).some(({ finished }) => finished);
   }
 
   /** @returns false if too much already waits to be written. */
