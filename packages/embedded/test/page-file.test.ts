@@ -1,7 +1,7 @@
 /** The state of a folder is larger than its cache, and things happen to `pages.cache`. */
 import { cp, mkdir, open as openFile, readdir, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { open } from "../src/index.js";
 import { newFolder, opened } from "./support.js";
 
@@ -114,6 +114,21 @@ test("a folder works from memory if its page file cannot be written, and the nod
   await rm(pagesIn(folder));
   await mkdir(pagesIn(folder));
   expect(await reopen(folder, 1)).toEqual([expect.stringMatching(/cannot be read/), expect.stringMatching(/EISDIR/)]);
+});
+
+test("a program without an observer is warned of a new page file, and of damage that it would hide", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const folder = await fill(await newFolder(), 1);
+  await rm(pagesIn(folder));
+  await fill(folder, 2);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/builds pages.cache, because it is missing/), "Sealane"]]);
+
+  const chunk = join(folder, "ledger", (await readdir(join(folder, "ledger"))).sort()[0]);
+  await overwrite(chunk, 60_000, Buffer.alloc(8));
+  const ledger = await opened(folder, { cacheBytes });
+  await expect.poll(() => warn.mock.calls[1]?.[0]).toContain(`${chunk} is damaged`);
+  await expectRound(ledger, 2);
 });
 
 test.each([0, 64, 1.5e6 + 0.5, "64"])("the cache size %j is refused", async (size) => {

@@ -89,7 +89,7 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       const { type, why, map } = event;
       const what = map === undefined ? "builds pages.cache from its ledger" : `reads all of "${map}" for its indexes`;
       const message = `This node ${what}, because ${why}. A large state takes minutes.`;
-      return { level: map === undefined ? "warn" : "info", message, fields: { event: type, map } };
+      return { level: "warn", message, fields: { event: type, map } };
     }
     case "skipped-ahead": {
       const { type, from, to } = event;

@@ -14,7 +14,8 @@ import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
-import { NodePages, PAGES_FILE, unlessLostPage } from "./directory/page-storage.js";
+import { NodePages, PAGES_FILE, unlessLostPage, VERIFY_SOURCES } from "./directory/page-storage.js";
+import { scrub } from "./directory/scrub.js";
 import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
@@ -228,6 +229,7 @@ export class LocalNode implements RunningNode {
     this.#host = host;
     void host.ready.promise.then(this.#ready.resolve);
     void host.retired.promise.then(() => this.#noteRetired(host));
+    this.#scrub(beginning, host.stopping);
     const peers = this.#peers;
     if (peers !== undefined) {
       host.onFarBehind = (wanted) =>
@@ -241,6 +243,16 @@ export class LocalNode implements RunningNode {
     // This ends a recovery, or records where a node that comes back listens.
     if (type === "recover" || type === "resume") await host.noteKeyring();
     if (type === "resume") peers?.announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
+  }
+
+  #scrub({ unread, keyring, ledger }: Beginning, stopping: AbortSignal): void {
+    if (unread === undefined) return;
+    const { settings, dataDir, problems } = this.#site;
+    scrub({ suite: settings.suite, dataDir, keyring, ledger }, unread, Math.random(), stopping).catch(
+      (cause: unknown) => {
+        if (!stopping.aborted) problems.failed(VERIFY_SOURCES, cause);
+      },
+    );
   }
 
   /**

@@ -13,6 +13,7 @@ import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
 import { nameInFolder, requireMigrations, requireSameApp } from "./directory/growing.js";
 import type { Whereabouts } from "./directory/node-record.js";
+import { pageWarnings } from "./directory/page-warnings.js";
 import { type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { unsyncedDisk } from "./directory/unsynced-disk.js";
 import { LocalNode } from "./local-node.js";
@@ -75,7 +76,8 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
   const rest = { ...others, cacheBytes: options.cacheBytes ?? CACHE_BYTES };
   if (typeof given === "object" && !isOwnApp(given))
     throw new TypeError('"app" must come from `defineApp` of the same copy of Sealane as `open`');
-  const dataDir = new DataDir(options.dataDir, options.observer, undefined, isTemporary ? unsyncedDisk : undefined);
+  const observer = options.observer ?? pageWarnings(options.dataDir);
+  const dataDir = new DataDir(options.dataDir, observer, undefined, isTemporary ? unsyncedDisk : undefined);
   // A backup must stay as it is. Other findings may come from a process that founds here right now.
   if (!(await dataDir.holdsNode())) {
     await survey(dataDir).catch((error: unknown) => {
@@ -103,7 +105,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     // The owner of the folder may know why a handler has failed.
     const own = { ...rest, ...ALONE, app: forOwner(app, naming), observeTraffic: false, development: true };
     const settings = { ...settingsOf({ ...own, service: { type: "new" } }), isEmbedded: true, clock };
-    const setup = { settings, dataDir, keys, problems: new Problems(options.observer), desk: new ShareDesk() };
+    const setup = { settings, dataDir, keys, problems: new Problems(observer), desk: new ShareDesk() };
     const addresses = { node: NODE, api: API, nodeAddress: formatAddress(NODE), apiAddress: formatAddress(API) };
     const { node: listens, api, nodeAddress, apiAddress } = held?.file ?? addresses;
     let handlers: PortHandlers | undefined;

@@ -16,6 +16,8 @@ import type { DataDir } from "./data-dir.js";
 import { reserveOf } from "./room.js";
 
 export const PAGES_FILE = "pages.cache";
+/** What a node cannot do if its scrub has failed. */
+export const VERIFY_SOURCES = `verify the files from which it would build ${PAGES_FILE} again`;
 const KEY_LABEL = utf8("sealane page file");
 const WRITE = `write ${PAGES_FILE}, so its state takes more memory and its next start more time`;
 /** The file grows by this much between two looks at the free room. */

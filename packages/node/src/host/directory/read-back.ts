@@ -20,6 +20,7 @@ import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorMessage, hex, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { FaultError } from "../../base/errors.js";
+import { decodeCarried } from "../../core/state/carried.js";
 import { type HardState, Replay, type ReplayKeys } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
@@ -33,6 +34,7 @@ import type { DataDir } from "./data-dir.js";
 import type { NodePages } from "./page-storage.js";
 import { PieceDigests } from "./piece-digests.js";
 import { diskWith } from "./room.js";
+import type { Unread } from "./scrub.js";
 import { cannotUse } from "./small-files.js";
 import type { KnownSnapshot } from "./snapshot-store.js";
 
@@ -40,8 +42,10 @@ import type { KnownSnapshot } from "./snapshot-store.js";
 const VIEWS_AHEAD_MAX = 1_000_000;
 /** A node says that it builds its page file if it reads a snapshot of this size. */
 const TOLD_SNAPSHOT_BYTES = 1024 * 1024;
+/** A node says that it works on its indexes when that has taken this long. */
+const TOLD_INDEX_MS = 1_000;
 const INDEX_REASONS = {
-  compare: "they use more than their arguments and built-in codecs, so each start has to check them",
+  compare: "they use a schema or other code, and have no `version` that would spare each start this check",
   derive: "they or the map have changed",
 };
 /** These maps say whether a node can start from a state. */
@@ -132,7 +136,8 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
 
     pages?.removeIfDiscarded();
     // A program that is always killed soon after its start would otherwise never get a checkpoint.
-    if (checkpoints?.isDue === true) await keeper?.finish();
+    const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewIndexes === true;
+    if (hasBuilt || checkpoints?.isDue === true) await keeper?.finish();
     const snapshots = await dataDir.openSnapshots();
     if (used !== undefined) snapshots.add(used);
     if (isAtCheckpoint)
@@ -143,7 +148,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     }
     const { storage: ledger } = await found.open();
     if (lastSeqno < firstSeqno) ledger.startAfter(start);
-    return { replay, ledger, snapshots };
+    return { replay, ledger, snapshots, unread: isAtCheckpoint ? unreadBefore(checkpoint, restart) : undefined };
   } catch (cause) {
     if (cause instanceof FaultError) throw asNodeError(cause);
     if (!(cause instanceof LedgerError)) throw cause;
@@ -162,6 +167,10 @@ export async function checkStartsFrom(
   const content = await contentOf(directory, { name, digests: new PieceDigests() }, owner, undefined, OF_THE_SERVICE);
   if (content instanceof LedgerError) throw content;
   new Replay(replayKeysOf(owner), NOTHING_YET, content);
+}
+
+function unreadBefore({ seqno: at, owner }: Checkpoint, { candidates }: Restart<SnapshotName>): Unread {
+  return { snapshot: candidates[0], last: { seqno: at, hash: decodeCarried(owner).leaf } };
 }
 
 /** @returns undefined if the file has no checkpoint, and a reason if it cannot be used. */
@@ -184,11 +193,14 @@ async function startAt(
 ): Promise<string | undefined> {
   const isHeld = checkpoint.seqno >= found.firstSeqno && checkpoint.seqno <= found.lastSeqno;
   const steps = restart.handleCheckpoint(checkpoint, isHeld ? await found.entryAt(checkpoint.seqno) : undefined);
+  const beganMs = nowMs();
   for (let told: string | undefined, step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
     const { map, type } = step.value;
-    if (`${type} ${map}` !== told) observer?.({ type: "rebuilding", map, why: INDEX_REASONS[type], atMs: nowMs() });
-    told = `${type} ${map}`;
+    if (`${type} ${map}` !== told && nowMs() - beganMs >= TOLD_INDEX_MS) {
+      observer?.({ type: "rebuilding", map, why: INDEX_REASONS[type], atMs: nowMs() });
+      told = `${type} ${map}`;
+    }
     await setImmediate();
     signal?.throwIfAborted();
   }

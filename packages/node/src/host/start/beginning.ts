@@ -8,6 +8,7 @@ import type { DataDir } from "../directory/data-dir.js";
 import type { NodeRecord } from "../directory/node-record.js";
 import type { NodePages } from "../directory/page-storage.js";
 import { diskWith } from "../directory/room.js";
+import type { Unread } from "../directory/scrub.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { nowMs } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
@@ -35,6 +36,8 @@ export interface Beginning {
   readonly start: Start;
   readonly ledger: FileLedger;
   readonly snapshots: SnapshotStore;
+  /** Set after a start from a checkpoint. */
+  readonly unread?: Unread | undefined;
   readonly core: NodeCore;
   readonly state: NodeState;
 }

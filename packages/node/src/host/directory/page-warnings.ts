@@ -1,0 +1,17 @@
+/** An embedded ledger has no log. So a program without an observer hears of its page file here. */
+import { safeText } from "@sealane/wire";
+import type { NodeEvent } from "../../base/events.js";
+import { PAGES_FILE } from "./page-storage.js";
+
+/** @returns an observer that emits warnings of the process. */
+export function pageWarnings(folder: string): (event: NodeEvent) => void {
+  const warn = (text: string): void => process.emitWarning(safeText(`The ledger in ${folder} ${text}`), "Sealane");
+  return (event) => {
+    if (event.type === "rebuilding") {
+      const what = event.map === undefined ? `builds ${PAGES_FILE}` : `reads all of "${event.map}" for its indexes`;
+      warn(`${what}, because ${event.why}. A large ledger takes minutes`);
+    } else if (event.type === "problem" && event.what.includes(PAGES_FILE) && event.why !== undefined) {
+      warn(`cannot ${event.what}: ${event.why}`);
+    }
+  };
+}

@@ -1,0 +1,64 @@
+/** The check of what a start from a checkpoint does not read, on the files of a real node. */
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { nativeSuite as suite } from "@sealane/crypto/native";
+import { expect, onTestFinished, test } from "vitest";
+import { recordsApp } from "../src/app/records-app.js";
+import { DataDir } from "../src/host/directory/data-dir.js";
+import { NodePages } from "../src/host/directory/page-storage.js";
+import { readBack } from "../src/host/directory/read-back.js";
+import { scrub } from "../src/host/directory/scrub.js";
+import { survey } from "../src/host/directory/survey.js";
+import { Problems } from "../src/host/shared/problems.js";
+import { found, put, resume } from "./support.js";
+
+const cacheBytes = 16_384;
+
+async function started(path) {
+  const dataDir = new DataDir(path);
+  const { keys, keyring } = await survey(dataDir);
+  const pages = new NodePages(dataDir, suite, keys.keyPair.privateKey, cacheBytes, new Problems());
+  const { ledger, unread } = await readBack(dataDir, { suite, app: recordsApp, keys, keyring, pages }, "resume");
+  onTestFinished(() => ledger.close().then(() => pages.close()));
+  const run = (chance) => scrub({ suite, dataDir, keyring, ledger }, unread, chance, new AbortController().signal);
+  return { ledger, unread, run };
+}
+
+async function flip(path, placeIn) {
+  const bytes = await readFile(path);
+  bytes[placeIn(bytes)] ^= 1;
+  await writeFile(path, bytes);
+}
+
+test("a scrub passes intact files, and finds one bit in the snapshot or in any later entry", async () => {
+  const first = await found({ cacheBytes, snapshotEvery: 10 });
+  for (let count = 0; first.node.state().snapshots.last === 0; count++) await put(first, `early-${count}`);
+  await first.node.stop();
+  const second = await resume(first.dir, { cacheBytes });
+  await second.node.ready;
+  for (let count = 0; count < 6; count++) await put(second, `late-${count}`);
+  await second.node.stop();
+
+  const { ledger, unread, run } = await started(first.dir);
+  const { snapshot, last } = unread;
+  const entries = await ledger.read(snapshot.seqno + 1, last.seqno);
+  expect(entries.length).toBeGreaterThan(12);
+  const chances = [0, 0.5, 0.99];
+  await Promise.all(chances.map(run));
+
+  const damages = entries.map((entry, index) => [
+    ledger.filesAfter(snapshot.seqno + index)[0].path.slice(first.dir.length),
+    (bytes) => bytes.indexOf(entry) + (index % 2 === 0 ? 10 : entry.length - 1),
+  ]);
+  damages.push([join("snapshots", snapshot.name), (bytes) => bytes.length >> 1]);
+  await Promise.all(
+    damages.map(async ([name, placeIn], index) => {
+      const copy = `${first.dir}-${index}`;
+      onTestFinished(() => rm(copy, { recursive: true }));
+      await cp(first.dir, copy, { recursive: true });
+      const other = await started(copy);
+      await flip(join(copy, name), placeIn);
+      await Promise.all(chances.map((chance) => expect(other.run(chance)).rejects.toThrow(/is damaged/)));
+    }),
+  );
+});
