@@ -5,9 +5,9 @@ import { mkdir, readdir } from "node:fs/promises";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { open } from "../src/index.js";
-import { expectCrowdLosesNothing } from "./processes/crowd.js";
+import { cutPowerAtEachStep, expectCrowdLosesNothing } from "./processes/crowd.js";
 import { testStrangers } from "./processes/holding.js";
-import { LINUX } from "./processes/system.js";
+import { LINUX, WITH_POWER_CUTS } from "./processes/system.js";
 import { newFolder } from "./support.js";
 
 const IMPORT = `import { open } from ${JSON.stringify(new URL("../dist/index.js", import.meta.url))};`;
@@ -52,6 +52,9 @@ test("a guest of a suspended holder gives up in time, and never takes the folder
 test("eight processes lose and double no write, while the holder is killed and suspended", { timeout: 600_000 }, () =>
   expectCrowdLosesNothing(LINUX),
 );
+
+test("eight processes lose no write and no checkpoint, if the power fails at any step of one", () =>
+  expectCrowdLosesNothing(WITH_POWER_CUTS, cutPowerAtEachStep));
 
 testStrangers(() => LINUX);
 

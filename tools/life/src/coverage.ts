@@ -14,7 +14,6 @@ const OTHER_TASKS: Readonly<Record<string, string>> = {
   "The examples": "It is no task.",
   "Found a service with three members": "Every life begins with it.",
   "Watch it": "It changes nothing.",
-  "Give it memory and room": "Real nodes, and those of every fifth simulated life, have a small cache.",
   "See who decides": "It changes nothing.",
   "Change your mind": "A ballot that is taken back has no effect.",
   "Sign with a key that is not in a file": "The service gets the same ballot as with a key in a file.",

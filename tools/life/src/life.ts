@@ -100,7 +100,7 @@ export async function live(world: World, options: LifeOptions): Promise<Life> {
 
 function stepsOf(world: World, seed: number): string[] {
   const steps = Object.entries(OPERATIONS)
-    .filter(([, { needs }]) => needs === undefined || needs in world)
+    .filter(([, { needs }]) => needs === undefined || world[needs] !== undefined)
     .flatMap(([name, { times = 1 }]) => Array.from({ length: times }, () => name));
   new SeededRandom(seed ^ PLAN_STREAM).shuffle(steps);
   return steps;

@@ -2,7 +2,7 @@
  * The tasks of an operator, each in the order that the manual gives. Their names are those
  * of the rows in docs/guarantees.md.
  */
-import { deepStrictEqual } from "node:assert";
+import { deepStrictEqual, ok } from "node:assert";
 import { FIRST_RELEASE } from "@sealane/release-data/programs";
 import { fieldsOf, parseTxId } from "@sealane/wire";
 import { migrationCaller, parseUpgradeState } from "@sealane/wire/api";
@@ -35,6 +35,8 @@ const YEAR_MS = 365 * 86_400_000;
 /** A wrong clock is ahead by one of these. */
 const AHEAD_MS = [60_000, YEAR_MS, 40 * YEAR_MS];
 const BURST_CALLS = 300;
+/** A checkpoint writes a page, its record and a head, and syncs twice. */
+const CHECKPOINT_STEPS_MIN = 5;
 
 export const OPERATIONS: Readonly<Record<string, Operation>> = {
   restart: {
@@ -94,6 +96,16 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await addNode(service);
     },
   },
+  "lost cache": {
+    async run({ service }) {
+      for (const node of service.nodes) {
+        await service.world.stop(node, service.random.pick(["in order", "killed"]));
+        await service.world.loseCache(node);
+      }
+      await service.start(service.nodes);
+    },
+  },
+  "power cut": { needs: "cutPowerInCheckpoint", run: cutPowerAtEachStep },
   "late node": {
     needs: "startOnBadLine",
     async run({ service }) {
@@ -108,6 +120,20 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
   "wrong clock": { needs: "setClock", run: leadWithWrongClock },
   burst: { needs: "burst", run: burst },
 };
+
+async function cutPowerAtEachStep({ service }: Scene): Promise<void> {
+  const node = service.anyNode();
+  let steps = 0;
+  // A node may have written its checkpoint during the write. So one miss does not end this.
+  for (let misses = 0; misses < 2; ) {
+    await service.write();
+    misses = service.world.cutPowerInCheckpoint?.(node, steps) ? 0 : misses + 1;
+    if (misses > 0) continue;
+    steps += 1;
+    await service.start([node]);
+  }
+  ok(steps >= CHECKPOINT_STEPS_MIN, `the power has failed at only ${steps} steps. Take a seed that 5 divides`);
+}
 
 async function addUser(service: Service): Promise<void> {
   service.users.push(await service.world.addUser(service.anyNode(), `user${service.users.length}`));

@@ -91,6 +91,14 @@ export interface World {
    * line. Only the simulator can do that.
    */
   startOnBadLine?(node: NodeNumber): void;
+  /**
+   * Lets an idle node write a checkpoint, and cuts its power after this many writes and syncs. Only
+   * simulated nodes with a page file can do that.
+   * @returns false if the node has needed no more steps, and still runs.
+   */
+  cutPowerInCheckpoint?: ((node: NodeNumber, steps: number) => boolean) | undefined;
+  /** Removes the page file of a stopped node, if it has one. */
+  loseCache(node: NodeNumber): Promise<void>;
   /** The node gets other ports at its next start. Only real processes have addresses. */
   move?(node: NodeNumber): void;
 

@@ -1,5 +1,5 @@
-/** Eight processes share a folder, while its holder is killed and suspended. */
-import { readFileSync } from "node:fs";
+/** Eight processes share a folder, while its holder is killed, is suspended or loses power. */
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { checkLinearizable, History } from "@sealane/sim/checks";
 import { expect } from "vitest";
@@ -9,7 +9,7 @@ import { launch, type System } from "./system.js";
 /** For how long they share it. */
 const SECONDS = 12;
 
-export async function expectCrowdLosesNothing(system: System): Promise<void> {
+export async function expectCrowdLosesNothing(system: System, causeFaults = killAndSuspend): Promise<void> {
   const folder = await newFolder();
   const workers = new Map();
   const outputs = [];
@@ -30,19 +30,12 @@ export async function expectCrowdLosesNothing(system: System): Promise<void> {
   const holder = () => [...workers].find(([, path]) => /"holds".*"count"/s.test(readFileSync(path, "utf8")))?.[0];
   for (let count = 0; count < 8; count++) start();
 
-  let faults = 0;
-  for (const untilMs = performance.now() + 1_000 * SECONDS; performance.now() < untilMs || faults < 6; faults++) {
+  async function untilHolder() {
     await expect.poll(() => holder() ?? crashes()[0], { timeout: 120_000, interval: 100 }).toBeDefined();
     expect(crashes()).toEqual([]);
-    await delay(600 * Math.random());
-    const worker = holder();
-    if (faults % 2 === 1) {
-      worker.child.kill("SIGSTOP");
-      await delay(faults % 8 === 3 ? 5_500 : 1_000 * Math.random()); // Guests give a session up after five seconds.
-    }
-    if (faults % 4 === 3) worker.child.kill("SIGCONT");
-    else await kill(worker).then(start);
+    return holder();
   }
+  const faults = await causeFaults({ folder, untilHolder, replace: (worker) => kill(worker).then(start) });
   await killAll();
   expect(crashes()).toEqual([]);
 
@@ -52,6 +45,8 @@ export async function expectCrowdLosesNothing(system: System): Promise<void> {
       .slice(0, -1)
       .map((line) => JSON.parse(line)),
   );
+  // A holder may die before the first checkpoint. No fault may damage one.
+  expect(steps.filter(({ rebuilds }) => rebuilds && !/has no checkpoint/.test(rebuilds))).toEqual([]);
   const history = new History();
   const begun = new Map();
   for (const step of steps.filter(({ id }) => id).sort((a, b) => a.at - b.at)) {
@@ -72,4 +67,44 @@ export async function expectCrowdLosesNothing(system: System): Promise<void> {
   expect(confirmed.filter(({ id }) => counts.get(id) !== 1)).toEqual([]);
   expect([...counts].filter(([id, times]) => id.startsWith("w") && times !== 1)).toEqual([]);
   process.stdout.write(`${confirmed.length} confirmed writes, ${faults} faults\n`);
+}
+
+async function killAndSuspend({ untilHolder, replace }): Promise<number> {
+  let faults = 0;
+  for (const untilMs = performance.now() + 1_000 * SECONDS; performance.now() < untilMs || faults < 6; faults++) {
+    const worker = await untilHolder();
+    await delay(600 * Math.random());
+    if (faults % 2 === 1) {
+      worker.child.kill("SIGSTOP");
+      await delay(faults % 8 === 3 ? 5_500 : 1_000 * Math.random()); // Guests give a session up after five seconds.
+    }
+    if (faults % 4 === 3) worker.child.kill("SIGCONT");
+    else await replace(worker);
+  }
+  return faults;
+}
+
+/** Each step of a checkpoint, and which of the unsynced writes the disk keeps. */
+const CUTS = [
+  ["head synced", "none"],
+  ["first page written", "some"],
+  ["later page written", "some"],
+  ["syncing pages", "some"],
+  ["pages synced", "none"],
+  ["head written", "head"],
+  ["syncing head", "none"],
+  ["syncing head", "all"],
+];
+
+/** The processes must have loaded `power-cut.mjs`. */
+export async function cutPowerAtEachStep({ folder, untilHolder, replace }): Promise<number> {
+  for (const [step, keeps] of CUTS) {
+    const worker = await untilHolder();
+    writeFileSync(`${folder}.draft`, JSON.stringify({ step, keeps }));
+    renameSync(`${folder}.draft`, `${folder}.cut`);
+    await expect.poll(() => existsSync(`${folder}.cut`), { message: step }).toBe(false);
+    await replace(worker);
+  }
+  await untilHolder();
+  return CUTS.length;
 }

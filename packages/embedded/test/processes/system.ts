@@ -27,6 +27,8 @@ export const LINUX: System = {
   worker: here("worker.mjs"),
 };
 
+export const WITH_POWER_CUTS: System = { ...LINUX, node: [...LINUX.node, "--import", here("power-cut.mjs")] };
+
 /** @param limits - See `limits.mjs`. */
 export function limited(limits: string, system = LINUX): System {
   return { ...system, node: [...system.node, "--import", here("limits.mjs")], env: { LIMITS: limits } };

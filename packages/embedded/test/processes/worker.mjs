@@ -27,7 +27,10 @@ const app = defineApp({
 });
 // All processes of a machine share this clock.
 const say = (step) => writeSync(1, `${JSON.stringify({ ...step, at: Number(process.hrtime.bigint() / 1000n) })}\n`);
-const observer = ({ type }) => type === "role" && say({ holds: true });
+function observer({ type, why }) {
+  if (type === "role") say({ holds: true });
+  if (type === "rebuilding") say({ rebuilds: why });
+}
 // With a cache of a few pages, the holder is nearly always in the middle of a checkpoint.
 const ledger = await open(folder, { app, as: name, observer, timeoutMs: 120_000, cacheBytes: 32_768 });
 if (name === "reader") process.stdout.write(JSON.stringify(await ledger.call("GET /counts")));

@@ -196,6 +196,10 @@ export class ProcessWorld implements World {
     for (const path of [archive, join(process.dir, "archives.json")]) await rm(path, { recursive: true, force: true });
   }
 
+  async loseCache(node: NodeNumber): Promise<void> {
+    await rm(join(this.#machine(node).process.dir, "pages.cache"), { force: true });
+  }
+
   async lendBackup(node: NodeNumber, isLent: boolean): Promise<void> {
     this.#machine(node).lent = isLent ? this.#backup : undefined;
   }

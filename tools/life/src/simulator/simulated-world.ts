@@ -36,6 +36,8 @@ const STEP_MS = 183 * 86_400_000;
 const CLOCKS_COMPARED_MS = 150;
 /** What a write costs the primary during a burst. At all other times, work takes no time. */
 const SLOW_WRITE_MS = 60;
+/** An idle node has written its checkpoint after this time. */
+const CHECKPOINT_MS = 1_200;
 /** A bad line loses larger frames. Heartbeats and key exchanges pass. */
 const BAD_LINE_BYTES = 4_000;
 
@@ -44,18 +46,21 @@ export class SimulatedWorld implements World {
   certificate = "";
   backup: BackupPlace = memoryPlace();
   witnessed: MemoryLog;
+  readonly cutPowerInCheckpoint: World["cutPowerInCheckpoint"];
   readonly #cluster: Cluster;
   readonly #nodes: SimulatedNode[] = [];
   readonly #costs = { writeMs: 0, entryMs: 0, kibMs: 0 };
   #skippedMs = 0;
 
   constructor(seed: number) {
+    // A cache of a few pages makes a life slower, so only every fifth one has it.
+    const hasPageFiles = seed % 5 === 0;
+    this.cutPowerInCheckpoint = hasPageFiles ? (node, steps) => this.#cutPower(this.#node(node), steps) : undefined;
     this.#cluster = new Cluster({
       seed,
       shares: true,
       snapshotEvery: SNAPSHOT_EVERY,
-      // A cache of a few pages makes a life slower, so only every fifth one has it.
-      ...(seed % 5 === 0 && { cacheBytes: 64 * 1024 }),
+      ...(hasPageFiles && { cacheBytes: 64 * 1024 }),
       upgradeAfterMs: 1_000,
       replaceAfterMs: 2_000,
       costs: this.#costs,
@@ -126,6 +131,10 @@ export class SimulatedWorld implements World {
 
   async loseArchive(node: NodeNumber): Promise<void> {
     this.#node(node).replaceArchive([]);
+  }
+
+  async loseCache(node: NodeNumber): Promise<void> {
+    this.#node(node).pages?.discardFrom(0);
   }
 
   async lendBackup(node: NodeNumber, isLent: boolean): Promise<void> {
@@ -223,6 +232,16 @@ export class SimulatedWorld implements World {
 
   async changeLog(): Promise<void> {
     this.witnessed = new MemoryLog(this.suite);
+  }
+
+  #cutPower(node: SimulatedNode, steps: number): boolean {
+    const { pages } = node;
+    if (pages === undefined) return false;
+    const endMs = this.#cluster.nowMs + CHECKPOINT_MS;
+    pages.stepsLeft = steps;
+    this.#cluster.until(() => !node.isUp || this.#cluster.nowMs >= endMs);
+    pages.stepsLeft = Number.POSITIVE_INFINITY;
+    return !node.isUp;
   }
 
   #readCertificate(node: SimulatedNode): void {
