@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 /** The command line of the benchmarks. `pnpm bench --help` explains it. */
-import { Command, InvalidArgumentError } from "commander";
+import { Command, InvalidArgumentError, Option } from "commander";
 import { benchAudit } from "./audit/index.js";
+import { benchCache } from "./cache/index.js";
 import { benchCatchUp } from "./catch-up/index.js";
 import { benchChannel } from "./channel/index.js";
 import { benchEmbedded } from "./embedded/index.js";
@@ -15,6 +16,7 @@ import { benchReleases } from "./releases/index.js";
 import { etcdVersion } from "./servers/etcd.js";
 import { benchTable, type TableOptions } from "./table/index.js";
 import { BACKLOGS, GROUPS } from "./table/lines.js";
+import { etcdPeer, releasePeer } from "./table/peer.js";
 import { comparisonTable, progressLine } from "./table/report.js";
 
 const MILLION_FILE = "docs/performance/million.json";
@@ -27,6 +29,11 @@ interface Options {
   readonly json?: string;
 }
 
+interface CompareOptions extends Omit<TableOptions, "peer"> {
+  readonly etcd?: string;
+  readonly release?: string;
+}
+
 const program = new Command("pnpm bench").description(
   "Measure Sealane beside its peers. docs/performance.md explains the results.",
 );
@@ -34,16 +41,19 @@ const program = new Command("pnpm bench").description(
 bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
   .option("--only <text...>", "measure only the lines whose name contains one of these texts")
   .option("--etcd <program>", "measure this etcd instead of the one on the PATH")
+  .addOption(
+    new Option("--release <dir>", "measure this built checkout instead of etcd").conflicts(["etcd", "json", "into"]),
+  )
   .option("--profile <dir>", "also write CPU profiles of all Sealane nodes, and their most expensive functions")
   .option("--into <file>", "also put the measured lines into this file of an earlier run, and keep its other lines")
-  .action(async (options: Options & TableOptions & { readonly into?: string }) => {
+  .action(async (options: Options & CompareOptions & { readonly into?: string }) => {
     const { into } = options;
     const refuse = (error: unknown) =>
       program.error(`--into needs a file that --json has written with this Node.js.\n${into}: ${error}`);
     const add = into === undefined ? undefined : await openTable(into).catch(refuse);
-    const figures = await compare(options);
+    const { figures, peer } = await compare(options);
     await add?.(figures);
-    say([figures.conditions, "", ...comparisonTable([figures])].join("\n"));
+    say([figures.conditions, "", ...comparisonTable([figures], peer)].join("\n"));
     if (options.json !== undefined) await writeFigures(options.json, figures);
   });
 bench("catch-up", "a backup that returns while writes continue; fails if it stays behind or slows them")
@@ -84,6 +94,11 @@ bench("large", "a ledger with ten million events beside SQLite; it takes one or 
   .action((options: Options & { readonly project: string }) =>
     print(benchLarge(options.quick, options.project), options),
   );
+bench("cache", "three nodes that hold many times their cache; fails if they hold an election")
+  .requiredOption("--project <dir>", "a folder in which sealane is installed")
+  .action((options: Options & { readonly project: string }) =>
+    print(failOnRemarks(one(benchCache(options.quick, options.project))), options),
+  );
 
 program
   .command("million")
@@ -101,7 +116,7 @@ program
   .option("--full", "measure exactly", false)
   .option("--json", "print the figures as JSON", false)
   .action(async ({ full, json }: { readonly full: boolean; readonly json: boolean }) => {
-    const figures = await compare({ quick: !full, only: ["write"], etcd: undefined });
+    const { figures } = await compare({ quick: !full, only: ["write"] });
     say(json ? JSON.stringify(figures, undefined, 2) : comparisonTable([figures]).join("\n"));
   });
 program
@@ -143,24 +158,26 @@ async function print(sections: AsyncIterable<Section>, { quick, json }: Options)
 }
 
 /** Measures the table. Progress goes to stderr. */
-async function compare(options: TableOptions) {
+async function compare(options: CompareOptions) {
   refuseUnknownLines(options.only, [...GROUPS.flatMap(({ lines }) => lines), ...BACKLOGS]);
   const etcd = options.etcd ?? "etcd";
-  const version = await etcdVersion(etcd);
+  const version = options.release === undefined ? await etcdVersion(etcd) : undefined;
+  let peer = options.release === undefined ? undefined : releasePeer(options.release);
   const conditions = conditionsNow(options.quick, version);
   if (version !== undefined) {
+    peer = etcdPeer(etcd);
     await buildEtcdGenerator().catch((error: unknown) => {
       program.error(`Go cannot build the client for etcd. ${INSTALL}\n${error}`);
     });
   } else if (options.etcd !== undefined) {
     program.error(`"${etcd} --version" names no version of etcd. Give --etcd the path of the server's program.`);
-  } else {
+  } else if (peer === undefined) {
     process.stderr.write(`etcd is not installed, so only Sealane is measured. ${INSTALL}\n`);
   }
-  const rows = await benchTable({ ...options, etcd: version && etcd }, (row) => {
-    process.stderr.write(`${progressLine(row)}\n`);
+  const rows = await benchTable({ ...options, peer }, (row) => {
+    process.stderr.write(`${progressLine(row, peer?.name)}\n`);
   });
-  return { conditions, node: process.versions.node, rows };
+  return { figures: { conditions, node: process.versions.node, rows }, peer: peer?.name };
 }
 
 function refuseUnknownLines(only: readonly string[] | undefined, lines: readonly { readonly name: string }[]): void {

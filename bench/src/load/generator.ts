@@ -30,6 +30,7 @@ export interface Generator {
 
 /** Only Sealane's generator takes calls during a run. */
 export interface SealaneGenerator extends Generator {
+  fill(first: number, end: number, valueBytes?: number): Promise<unknown>;
   /** @returns how many operations have ended in all runs so far. */
   answered(): Promise<number>;
   /** Lets the current run end before its time. */
@@ -42,7 +43,7 @@ export async function startGenerator(target: Target): Promise<SealaneGenerator> 
   return {
     pid: worker.pid,
     connect: (other) => worker.call("connect", other),
-    fill: (first, end) => worker.call("fill", first, end),
+    fill: (...range) => worker.call("fill", ...range),
     run: (load) => worker.call("run", load),
     answered: () => worker.call("answered"),
     end: () => worker.call("end"),

@@ -27,13 +27,13 @@ const functions = {
     gathering = connect({ urls, serviceCertificate: ca, gather: true });
   },
 
-  async fill(first: number, end: number): Promise<void> {
+  async fill(first: number, end: number, valueBytes = FILL_VALUE_BYTES): Promise<void> {
     let next = first;
     await together(BATCHES_IN_FLIGHT, async (service) => {
       while (next < end) {
         const from = next;
         next = Math.min(end, from + BATCH_MAX);
-        const record = (_: unknown, index: number) => [keyOf(from + index), newValue(FILL_VALUE_BYTES)] as const;
+        const record = (_: unknown, index: number) => [keyOf(from + index), newValue(valueBytes)] as const;
         const records = Array.from({ length: next - from }, record);
         await retried(() => service.putMany(records));
       }

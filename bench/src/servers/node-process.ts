@@ -2,11 +2,11 @@
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { Session } from "node:inspector/promises";
+import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { setFlagsFromString } from "node:v8";
-import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
-import { NODE_V8_FLAG } from "@sealane/node/defaults";
+import type { NodeOptions, RunningNode, startNode } from "@sealane/node";
 import { type Pauses, watchPauses } from "../measure/pauses.js";
 import { serve } from "../measure/worker.js";
 import { type Cost, costsOf } from "./costs.js";
@@ -17,12 +17,11 @@ const inspector = new Session();
 
 const functions = {
   async start(options: NodeOptions, release?: string) {
-    const entry =
-      typeof release === "string" ? pathToFileURL(resolve(release, "packages/node/dist/index.js")).href : undefined;
+    const { entry, defaults } = modulesOf(release);
     // The command sets this flag, from release 0.4.0 on.
-    const flag = entry === undefined ? NODE_V8_FLAG : await flagOf(entry);
+    const flag: string | undefined = defaults && (await import(defaults)).NODE_V8_FLAG;
     if (flag !== undefined) setFlagsFromString(flag);
-    const start: typeof startNode = entry === undefined ? startNode : (await import(entry)).startNode;
+    const start: typeof startNode = (await import(entry)).startNode;
     node = await start(options);
     const { nodeId, serviceCertificate = "" } = node;
     return { nodeId, serviceCertificate };
@@ -56,7 +55,15 @@ export type NodeFunctions = typeof functions;
 
 serve(functions, () => node?.stop());
 
-async function flagOf(entry: string): Promise<string | undefined> {
-  const defaults = new URL("base/defaults.js", entry);
-  return existsSync(defaults) ? (await import(defaults.href)).NODE_V8_FLAG : undefined;
+/** The process loads only one release, because its time to start and its memory are measured. */
+function modulesOf(release: string | undefined): { entry: string; defaults: string | undefined } {
+  if (typeof release !== "string") return { entry: "@sealane/node", defaults: "@sealane/node/defaults" };
+  const entry = pathToFileURL(resolve(release, "packages/node/dist/index.js"));
+  if (existsSync(entry)) {
+    const defaults = new URL("base/defaults.js", entry);
+    return { entry: entry.href, defaults: existsSync(defaults) ? defaults.href : undefined };
+  }
+  const installed = (name: string): string =>
+    pathToFileURL(createRequire(resolve(release, "package.json")).resolve(name)).href;
+  return { entry: installed("sealane/node"), defaults: installed("sealane/node/defaults") };
 }

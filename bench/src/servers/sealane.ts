@@ -37,15 +37,17 @@ export interface SealaneServers extends Servers {
 /** All other options of the nodes have their defaults. */
 export interface SealaneOptions {
   readonly curve?: Curve | undefined;
-  /** A built checkout of the release that the nodes run. Default: this one. */
+  /** A built checkout, or a project with the package `sealane`. Default: this checkout. */
   readonly release?: string | undefined;
   /** The nodes reach both ports of each other through these. */
   readonly relays?: Relays;
   readonly timing?: Pick<NodeOptions, "electionTimeoutMs" | "heartbeatMs">;
+  readonly cacheBytes?: number;
 }
 
 export async function startSealane(dir: string, options: SealaneOptions = {}): Promise<SealaneServers> {
-  const { curve, release, relays, timing } = options;
+  const { curve, release, relays, timing, cacheBytes } = options;
+  const settings = { ...timing, ...(cacheBytes !== undefined && { cacheBytes }) };
   const nodes: Node[] = [];
   const away = new Set<number>();
   const start = async (index: number, service: NodeOptions["service"]) => {
@@ -54,7 +56,7 @@ export async function startSealane(dir: string, options: SealaneOptions = {}): P
     const node: Node = { dataDir: join(dir, `node${index}`), worker, ports, url: `https://${HOST}:${ports.api.port}` };
     nodes[index] = node;
     await relays?.assign(index, worker.pid);
-    const started = await worker.call("start", { dataDir: node.dataDir, service, ...ports, ...timing }, release);
+    const started = await worker.call("start", { dataDir: node.dataDir, service, ...ports, ...settings }, release);
     away.delete(index);
     return { node, ...started };
   };

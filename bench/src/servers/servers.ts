@@ -93,7 +93,12 @@ export function threadWaits(pids: readonly number[]): number {
 export function watchResidentBytes(pids: readonly number[]): () => number {
   // proc(5): this sets the highest value of a process back to its current one.
   for (const pid of pids) writeFileSync(`/proc/${pid}/clear_refs`, "5");
-  return () => sum(pids, (pid) => numberIn(`/proc/${pid}/status`, /^VmHWM:\s*(\d+) kB$/m) * BYTES_PER_KB);
+  return () => peakResidentBytes(pids);
+}
+
+/** Adds up the most resident memory that each process has had. */
+export function peakResidentBytes(pids: readonly number[]): number {
+  return sum(pids, (pid) => numberIn(`/proc/${pid}/status`, /^VmHWM:\s*(\d+) kB$/m) * BYTES_PER_KB);
 }
 
 /** Waits until the processes hardly work, for example because their snapshots are complete. */

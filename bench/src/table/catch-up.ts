@@ -1,16 +1,15 @@
 /** The lines of the table in which a backup catches up with an idle service. */
 import { join } from "node:path";
 import { Absence, BYTES_PER_MIB } from "../catch-up/absence.js";
-import { startEtcdGenerator } from "../load/etcd-generator.js";
 import { type Generator, startGenerator } from "../load/generator.js";
 import { withDirectory } from "../measure/directory.js";
 import { Rounds } from "../measure/rounds.js";
 import { Relays } from "../relays/relays.js";
-import { startEtcd } from "../servers/etcd.js";
 import { startSealane } from "../servers/sealane.js";
 import { type Servers, untilIdle } from "../servers/servers.js";
 import type { ContestantName } from "./field.js";
 import { type Backlog, SMALL } from "./lines.js";
+import type { Peer } from "./peer.js";
 import type { Row } from "./report.js";
 
 const IN_FLIGHT = 256;
@@ -22,10 +21,10 @@ interface Return {
   readonly receivedMib: number;
 }
 
-/** @param etcd - The program of etcd. Undefined leaves etcd out. */
-export async function measureCatchUp(backlog: Backlog, rounds: number, etcd: string | undefined): Promise<Row[]> {
-  const names: ContestantName[] = etcd === undefined ? ["Sealane"] : ["Sealane", "etcd"];
-  const all = await Rounds.cold(names, rounds, (name) => returnOnce(backlog, name === "etcd" ? etcd : undefined));
+/** @param peer - Undefined measures Sealane alone. */
+export async function measureCatchUp(backlog: Backlog, rounds: number, peer: Peer | undefined): Promise<Row[]> {
+  const names: ContestantName[] = peer === undefined ? ["Sealane"] : ["Sealane", "peer"];
+  const all = await Rounds.cold(names, rounds, (name) => returnOnce(backlog, name === "peer" ? peer : undefined));
   const row = (what: string, unit: string, of: (result: Return) => number): Row => {
     const figures = (name: ContestantName) => {
       const median = (key: keyof Return): number => all.spread(name, (result) => result[key]).median;
@@ -35,7 +34,7 @@ export async function measureCatchUp(backlog: Backlog, rounds: number, etcd: str
       };
     };
     const ours = { name: `${backlog.name}, ${what}`, unit, sealane: figures("Sealane") };
-    return etcd === undefined ? ours : { ...ours, etcd: figures("etcd"), ratio: all.ratio("Sealane", "etcd", of) };
+    return peer === undefined ? ours : { ...ours, etcd: figures("peer"), ratio: all.ratio("Sealane", "peer", of) };
   };
   return [
     row("from the start", "ms", ({ fromStartMs }) => fromStartMs),
@@ -46,20 +45,18 @@ export async function measureCatchUp(backlog: Backlog, rounds: number, etcd: str
 
 /**
  * Each round has a new service, because a snapshot of etcd grows with all earlier rounds.
- * @param etcd - Undefined measures Sealane.
+ * @param peer - Undefined measures Sealane.
  */
-function returnOnce({ writes, valueBytes }: Backlog, etcd: string | undefined): Promise<Return> {
+function returnOnce({ writes, valueBytes }: Backlog, peer: Peer | undefined): Promise<Return> {
   return withDirectory(async (parent) => {
     const [dir, relays] = [join(parent, "servers"), new Relays(0)];
     let servers: Servers | undefined;
     let generator: Generator | undefined;
     try {
-      servers = await (etcd === undefined
-        ? startSealane(dir, { relays })
-        : startEtcd(dir, etcd, { relays, hasDefaultSnapshots: true }));
+      servers = await (peer?.start ?? startSealane)(dir, { relays });
       const absence = await Absence.begin(servers, relays);
       const target = { ...servers.target, urls: servers.target.urls.slice(absence.primary, absence.primary + 1) };
-      generator = await (etcd === undefined ? startGenerator(target) : startEtcdGenerator(target));
+      generator = await (peer?.startGenerator ?? startGenerator)(target);
       await generator.run({ ...SMALL, valueBytes, inFlight: IN_FLIGHT, ms: 0, operations: writes });
       const missed = await absence.close();
       await untilIdle(servers.pids.filter((_, index) => index !== absence.late));

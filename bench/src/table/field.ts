@@ -4,18 +4,17 @@
  */
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { startEtcdGenerator } from "../load/etcd-generator.js";
 import { type Generator, type LoadResult, measureLoad, startGenerator } from "../load/generator.js";
 import type { Load } from "../load/load.js";
 import { withDirectory } from "../measure/directory.js";
-import { startEtcd } from "../servers/etcd.js";
 import { type Curve, type SealaneServers, startSealane } from "../servers/sealane.js";
 import { type Servers, untilIdle } from "../servers/servers.js";
+import type { Peer } from "./peer.js";
 
 /** The primary fails after this time and up to as much again, so at any phase of its heartbeats. */
 const FAULT_AFTER_MS = 500;
 
-export type ContestantName = "Sealane" | "etcd";
+export type ContestantName = "Sealane" | "peer";
 /** SIGKILL closes the connections of a process. SIGSTOP leaves them open, like a lost machine. */
 export type Fault = "SIGKILL" | "SIGSTOP";
 
@@ -27,8 +26,8 @@ interface Contestant {
 }
 
 export interface FieldOptions {
-  /** The program of etcd. Undefined leaves etcd out. */
-  readonly etcd: string | undefined;
+  /** Undefined measures Sealane alone. */
+  readonly peer: Peer | undefined;
   /** Undefined is Sealane's default. */
   readonly curve: Curve | undefined;
 }
@@ -43,7 +42,7 @@ export class Field {
   }
 
   /** Starts new services for `work`, and removes them afterwards. */
-  static with<T>({ etcd, curve }: FieldOptions, work: (field: Field) => Promise<T>): Promise<T> {
+  static with<T>({ peer, curve }: FieldOptions, work: (field: Field) => Promise<T>): Promise<T> {
     return withDirectory(async (dir) => {
       const field = new Field(await startSealane(join(dir, "sealane"), { curve }));
       try {
@@ -51,9 +50,9 @@ export class Field {
           servers: field.sealane,
           generator: await startGenerator(field.sealane.target),
         });
-        if (etcd !== undefined) {
-          const servers = await startEtcd(join(dir, "etcd"), etcd);
-          field.#contestants.set("etcd", { servers, generator: await startEtcdGenerator(servers.target) });
+        if (peer !== undefined) {
+          const servers = await peer.start(join(dir, "peer"), { curve });
+          field.#contestants.set("peer", { servers, generator: await peer.startGenerator(servers.target) });
         }
         return await work(field);
       } finally {

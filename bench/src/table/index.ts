@@ -5,6 +5,7 @@ import { profile } from "../servers/profile.js";
 import { measureCatchUp } from "./catch-up.js";
 import { type ContestantName, Field } from "./field.js";
 import { BACKLOGS, GROUPS, type Line, SMALL } from "./lines.js";
+import type { Peer } from "./peer.js";
 import type { Row } from "./report.js";
 
 /**
@@ -24,19 +25,19 @@ export interface TableOptions {
   readonly only?: readonly string[] | undefined;
   /** Where to write CPU profiles, if they are wanted. */
   readonly profile?: string | undefined;
-  /** The program of etcd. Undefined leaves etcd out. */
-  readonly etcd: string | undefined;
+  /** Undefined measures Sealane alone. */
+  readonly peer: Peer | undefined;
 }
 
 /** @param tell - Gets each row as soon as it is measured. */
 export async function benchTable(options: TableOptions, tell: (row: Row) => void): Promise<readonly Row[]> {
-  const { only = [""], etcd, quick } = options;
+  const { only = [""], peer, quick } = options;
   const rows: Row[] = [];
   const isChosen = ({ name }: { readonly name: string }): boolean => only.some((text) => name.includes(text));
   for (const { curve, lines } of GROUPS) {
     const chosen = lines.filter(isChosen);
     if (chosen.length === 0) continue;
-    await Field.with({ etcd, curve }, async (field) => {
+    await Field.with({ peer, curve }, async (field) => {
       await field.fill(SMALL.keys);
       const operations = chosen[0]?.isLukewarm ? 1 : (quick ? QUICK : FULL).warmUp;
       for (const name of field.names) await field.run(name, { ...SMALL, inFlight: 64, ms: 0, operations });
@@ -48,7 +49,7 @@ export async function benchTable(options: TableOptions, tell: (row: Row) => void
     });
   }
   for (const backlog of BACKLOGS.filter(isChosen)) {
-    for (const row of await measureCatchUp(backlog, (quick ? QUICK : FULL).returns, etcd)) {
+    for (const row of await measureCatchUp(backlog, (quick ? QUICK : FULL).returns, peer)) {
       rows.push(row);
       tell(row);
     }
@@ -88,6 +89,6 @@ function rowOf(
     return { ...rounds.spread(contestant, of(metric)), details: Object.fromEntries(medians) };
   };
   const row = { name, unit, sealane: figures("Sealane") };
-  if (!rounds.names.includes("etcd")) return row;
-  return { ...row, etcd: figures("etcd"), ratio: rounds.ratio("Sealane", "etcd", of(metric)) };
+  if (!rounds.names.includes("peer")) return row;
+  return { ...row, etcd: figures("peer"), ratio: rounds.ratio("Sealane", "peer", of(metric)) };
 }

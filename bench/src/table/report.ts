@@ -12,6 +12,7 @@ export interface Row {
   readonly name: string;
   readonly unit: string;
   readonly sealane: Figures;
+  /** With `--release`, these are the figures of that release. */
   readonly etcd?: Figures;
   /** Sealane's figure divided by etcd's, round by round. */
   readonly ratio?: Spread;
@@ -27,8 +28,8 @@ export interface TableFigures {
 }
 
 /** A line for each row, and three columns for each run. */
-export function comparisonTable(runs: readonly TableFigures[]): string[] {
-  const head = runs.flatMap(({ node }) => [`Sealane, Node.js ${Number.parseInt(node, 10)}`, "etcd", "ratio"]);
+export function comparisonTable(runs: readonly TableFigures[], peer = "etcd"): string[] {
+  const head = runs.flatMap(({ node }) => [`Sealane, Node.js ${Number.parseInt(node, 10)}`, peer, "ratio"]);
   const lines = (runs[0]?.rows ?? []).map(({ name, unit }) => [
     `${name} (${unit})`,
     ...runs.flatMap(({ rows }) => cellsOf(rows.find((row) => row.name === name))),
@@ -37,7 +38,7 @@ export function comparisonTable(runs: readonly TableFigures[]): string[] {
 }
 
 /** Says the result of a row in one line, with the CPU time that an operation costs. */
-export function progressLine({ name, unit, sealane, etcd }: Row): string {
+export function progressLine({ name, unit, sealane, etcd }: Row, peer = "etcd"): string {
   const part = (who: string, { median, details }: Figures): string => {
     const { serverUs, clientUs, missedMib } = details;
     const text = `${who} ${digits(median)}`;
@@ -45,7 +46,7 @@ export function progressLine({ name, unit, sealane, etcd }: Row): string {
     if (serverUs === undefined || clientUs === undefined) return text;
     return `${text} (CPU: servers ${digits(serverUs)} µs, client ${digits(clientUs)} µs)`;
   };
-  return `${name} (${unit}): ${part("Sealane", sealane)}${etcd === undefined ? "" : `; ${part("etcd", etcd)}`}`;
+  return `${name} (${unit}): ${part("Sealane", sealane)}${etcd === undefined ? "" : `; ${part(peer, etcd)}`}`;
 }
 
 function cellsOf(row: Row | undefined): string[] {
