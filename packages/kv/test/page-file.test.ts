@@ -236,9 +236,10 @@ describe("an index in a checkpoint", () => {
   }
 
   test("of a large map is not read if its function needs nothing else", () => {
-    const world = large(notes);
-    expect(world.restart()).toEqual([]);
-    world.check();
+    const handle = indexedBy((text) => text[2]);
+    const world = large(handle);
+    expect(world.restart([handle])).toEqual([]);
+    world.check(handle);
   });
 
   test("is derived again if a constant moves a single entry of a large map", () => {
@@ -252,13 +253,13 @@ describe("an index in a checkpoint", () => {
   });
 
   test("is derived again if a schema parses the values in another way", () => {
-    const parsedBy = (parse) => map("notes", { ...notes, value: json(parse) });
+    const parsedBy = (parse) => map("notes", { ...indexedBy((text) => text), value: json(parse) });
     const world = large(parsedBy((text) => text));
     expect(world.restart([parsedBy((text) => text)])).toEqual([]);
     expect(world.restart([parsedBy((text) => `0${text}`)])).toEqual(["derive notes"]);
   });
 
-  const moving = (special) => (text) => (text === special ? "moved" : text);
+  const moving = (special) => (text) => (text === special ? "mov" : text);
   const movedIn = ({ store }, handle) =>
     Array.from(
       store
@@ -274,7 +275,9 @@ describe("an index in a checkpoint", () => {
     ["a bound function", (parse) => json(parse.bind(null))],
     ["a changed copy of a codec", (parse) => ({ ...utf8Text, decode: json(parse).decode })],
   ])("is derived again if %s moves a single entry of a large map", (_, codecOf) => {
-    const [before, after] = ["none", "1077"].map((text) => map("notes", { ...notes, value: codecOf(moving(text)) }));
+    const [before, after] = ["none", "1077"].map((text) =>
+      map("notes", { ...indexedBy((text) => text), value: codecOf(moving(text)) }),
+    );
     const world = large(before);
     expect(world.restart([before])).toEqual(["compare notes"]);
     expect(world.restart([after])).toEqual(["compare notes", "derive notes"]);

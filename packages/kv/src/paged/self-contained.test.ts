@@ -8,15 +8,17 @@ test.each([
   "e=>e.port",
   "({ owner }) => owner",
   "({owner:e},t)=>[e,t]",
-  "of(value, key) { return value.tags?.length ?? key; }",
-  'function (v) { const sum = v.a + v.b; return sum > 1e3 ? "big" : undefined; }',
-  "(v) => Math.floor(v.at * 0.001)",
-  String((v) => `${v.a} ${v.b}`),
+  "(value, key) => [value.tags?.length, key[0]]",
 ])("%s needs nothing else", (source) => expect(isSelfContained(source)).toBe(true));
 
 test.each([
   "(v) => v.amount > LIMIT",
   "v=>v[field]",
+  "(v) => { if (v.a) { const owner = v.a; return owner; } return owner; }",
+  "(v) => Number.parse(v)",
+  "(v) => String(v.a)",
+  "(v) => v.name.normal()",
+  "(v) => of",
   "(v) => normal(v.name)",
   "(v) => [...extra]",
   "(v) => v.a ? other : v.b",
