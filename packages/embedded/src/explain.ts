@@ -30,7 +30,8 @@ export function explainCall(folder: string, error: ClientError): ClientError {
   const { code, retryable, status, txId, cause } = error;
   if (cause instanceof Unusable) return unusable(folder, cause.cause);
   if (!NO_ANSWER.test(code)) return error;
-  const why = "Its disk may be full or slow, or the process that holds it may be busy or suspended";
+  const why =
+    "Its disk may be full or slow, or the process that holds it may be busy, suspended or building pages.cache";
   const message = `the ledger in ${folder} has not answered in time. ${why}`;
   return new ClientError(code, message, { retryable, status, txId, cause: error });
 }

@@ -93,9 +93,11 @@ export class FolderClient extends ServiceClient {
     let limitMs = this.#timeoutMs;
     const late = (): ClientError =>
       this.#access.isLoading
-        ? timeout(`${this.#path} has not opened in ${limitMs} ms. Check its disk, or raise timeoutMs`)
+        ? timeout(
+            `${this.#path} has not opened in ${limitMs} ms. It may be building pages.cache. Raise timeoutMs, or check its disk`,
+          )
         : timeout(
-            `another process holds ${this.#path}, and has not answered in ${limitMs} ms. It may be suspended, or in a container whose sockets this one cannot reach`,
+            `another process holds ${this.#path}, and has not answered in ${limitMs} ms. It may be building pages.cache, suspended, or in a container whose sockets this one cannot reach`,
           );
     await inTime(reached, limitMs, late).catch((error: unknown) => {
       if (!mayLoadLong || !this.#access.isLoading) throw error;

@@ -1,8 +1,10 @@
 /** The state of a folder is larger than its cache, and things happen to `pages.cache`. */
 import { cp, mkdir, open as openFile, readdir, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { startEmbeddedNode } from "@sealane/node/embedded";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { open } from "../src/index.js";
+import { naming } from "../src/naming.js";
 import { newFolder, opened } from "./support.js";
 
 const cacheBytes = 64 * 1024;
@@ -97,6 +99,16 @@ test("an older page file catches up, and one of a later or another history is bu
   expect(await reopen(older, 1)).toEqual([expect.stringMatching(/but the ledger ends with entry/)]);
   await writeFile(pagesIn(twin), second);
   expect(await reopen(twin, 4)).toEqual([expect.stringMatching(/does not have the entry \d+ that it was made from/)]);
+});
+
+test("a start continues the page file that an interrupted one has begun to build", async () => {
+  const folder = await fill(await fill(await newFolder(), 1), 2);
+  await rm(pagesIn(folder));
+  const stop = new AbortController();
+  const observer = ({ type }) => type === "rebuilding" && stop.abort();
+  const starting = startEmbeddedNode({ dataDir: folder, naming, cacheBytes, observer, signal: stop.signal });
+  await expect(starting).rejects.toMatchObject({ code: "aborted" });
+  expect(await reopen(folder, 2)).toEqual([]);
 });
 
 test("a page that is damaged while the folder is open costs no write and no answer", async () => {

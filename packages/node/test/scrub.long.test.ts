@@ -20,7 +20,8 @@ async function started(path) {
   const pages = new NodePages(dataDir, suite, keys.keyPair.privateKey, cacheBytes, new Problems());
   const { ledger, unread } = await readBack(dataDir, { suite, app: recordsApp, keys, keyring, pages }, "resume");
   onTestFinished(() => ledger.close().then(() => pages.close()));
-  const run = (chance) => scrub({ suite, dataDir, keyring, ledger }, unread, chance, new AbortController().signal);
+  const run = (chance) =>
+    scrub({ suite, dataDir, keyring, ledger }, unread, () => chance, new AbortController().signal);
   return { ledger, unread, run };
 }
 

@@ -248,7 +248,7 @@ export class LocalNode implements RunningNode {
   #scrub({ unread, keyring, ledger }: Beginning, stopping: AbortSignal): void {
     if (unread === undefined) return;
     const { settings, dataDir, problems } = this.#site;
-    scrub({ suite: settings.suite, dataDir, keyring, ledger }, unread, Math.random(), stopping).catch(
+    scrub({ suite: settings.suite, dataDir, keyring, ledger }, unread, Math.random, stopping).catch(
       (cause: unknown) => {
         if (!stopping.aborted) problems.failed(VERIFY_SOURCES, cause);
       },

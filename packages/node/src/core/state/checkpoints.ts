@@ -30,8 +30,6 @@ const DUE_PAGES = 4_096;
 const WORTHWHILE_WORK = 1_024;
 /** A ledger with less work than this needs no page file. */
 const FIRST_WORK = 4_096;
-/** A node that builds its page file writes one after this much, in case it is stopped. */
-const REBUILD_WORK = 16 * DUE_WORK;
 /** A replay with a smaller cache is slower, so all these numbers shrink with it. */
 const FULL_CACHE_BYTES = 8 * 1024 * 1024;
 
@@ -90,11 +88,6 @@ export class Checkpoints {
     if (!this.#hasNews) return false;
     if (cache.stateBytes > cache.bytesMax && replacedPages >= this.#scale * DUE_PAGES) return true;
     return this.#work >= Math.max(this.#scale * DUE_WORK, WORK_PER_UNWRITTEN_PAGE * unwrittenPages);
-  }
-
-  /** Whether a replay has gone on for so long that it should not be lost. */
-  get isOverdue(): boolean {
-    return this.#hasNews && this.#work >= this.#scale * REBUILD_WORK && this.#notBeforeMs === 0;
   }
 
   /** When `handleTurn` has something to do, even if nothing else happens. */

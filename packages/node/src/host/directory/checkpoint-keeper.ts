@@ -5,6 +5,9 @@ import type { NodePages } from "./page-storage.js";
 
 /** How often the keeper looks whether a slow disk has the entries of a checkpoint, in ms. */
 const LOOK_MS = 20;
+/** After a checkpoint, a replay runs this long and this many times as long as that took. */
+const REPLAY_MS_MIN = 1_000;
+const REPLAY_FACTOR = 9;
 
 export class CheckpointKeeper {
   readonly #checkpoints: Checkpoints;
@@ -13,6 +16,7 @@ export class CheckpointKeeper {
   /** The ledger must be durable up to here before the next sync. */
   #wanted: number | undefined;
   #syncing: Promise<void> | undefined;
+  #overdueMs = nowMs() + REPLAY_MS_MIN;
 
   /** @param onSynced - Must bring another turn. */
   constructor(checkpoints: Checkpoints, pages: NodePages, onSynced: () => void = () => {}) {
@@ -33,14 +37,21 @@ export class CheckpointKeeper {
     return Number.POSITIVE_INFINITY;
   }
 
+  /** Whether a replay should call `finish`, so that a stop would not lose its work. */
+  get isOverdue(): boolean {
+    return this.#checkpoints.isWorthwhile && nowMs() >= this.#overdueMs;
+  }
+
   /** Writes a checkpoint now, if that is worthwhile. The disk must have all committed entries. */
   async finish(): Promise<void> {
+    const beganMs = nowMs();
     for (;;) {
       await this.settled();
       this.#wanted ??= this.#checkpoints.hurry(nowMs());
-      if (this.#wanted === undefined) return;
+      if (this.#wanted === undefined) break;
       this.#sync();
     }
+    this.#overdueMs = nowMs() + Math.max(REPLAY_MS_MIN, REPLAY_FACTOR * (nowMs() - beganMs));
   }
 
   /** Resolves when no sync uses the file. */

@@ -10,6 +10,8 @@ export function pageWarnings(folder: string): (event: NodeEvent) => void {
     if (event.type === "rebuilding") {
       const what = event.map === undefined ? `builds ${PAGES_FILE}` : `reads all of "${event.map}" for its indexes`;
       warn(`${what}, because ${event.why}. A large ledger takes minutes`);
+    } else if (event.type === "snapshot-skipped") {
+      warn(`opens without the snapshot ${event.name}: ${event.why}`);
     } else if (event.type === "problem" && event.what.includes(PAGES_FILE) && event.why !== undefined) {
       warn(`cannot ${event.what}: ${event.why}`);
     }

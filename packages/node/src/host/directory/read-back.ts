@@ -46,7 +46,7 @@ const TOLD_SNAPSHOT_BYTES = 1024 * 1024;
 const TOLD_INDEX_MS = 1_000;
 const INDEX_REASONS = {
   compare: "they use a schema or other code, and have no `version` that would spare each start this check",
-  derive: "they or the map have changed",
+  derive: "they are not stored yet, or they or the map have changed",
 };
 /** These maps say whether a node can start from a state. */
 const OF_THE_SERVICE = /^public:(ccf|sealane)\./;
@@ -120,10 +120,11 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     const { checkpoints } = replay.state;
     const keeper = checkpoints && pages && new CheckpointKeeper(checkpoints, pages);
     for await (const entry of found.entriesFrom(seqno(start + 1))) {
+      if (owner.signal?.aborted) await keeper?.finish();
       owner.signal?.throwIfAborted();
       replay.handleEntry(entry);
       if (untold !== undefined && checkpoints?.isWorthwhile === true) tell();
-      if (checkpoints?.isOverdue === true) await keeper?.finish();
+      if (keeper?.isOverdue === true) await keeper.finish();
     }
     const ahead = restart.finish();
     if (purpose === "recover" && replay.state.ledger.lastSeqno === 0) {

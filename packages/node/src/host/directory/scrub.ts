@@ -44,14 +44,14 @@ type Paced = <T>(read: () => Promise<T>) => Promise<T>;
 
 /**
  * It keeps no process alive.
- * @param chance - From 0 to 1. It chooses the entry that is checked first, so that processes which
- * never run for long still cover the whole ledger between them.
+ * @param random - Returns a number from 0 to 1. It chooses what is checked first, so that processes
+ * which never run for long still cover all entries between them.
  * @throws an error that names the damaged file, or any error after an abort.
  */
 export async function scrub(
   files: Scrubbed,
   { snapshot, last }: Unread,
-  chance: number,
+  random: () => number,
   signal: AbortSignal,
 ): Promise<void> {
   let resumedMs: number | undefined;
@@ -62,12 +62,14 @@ export async function scrub(
     resumedMs = performance.now();
     return result;
   };
+  const isSnapshotFirst = random() < 0.5;
+  if (snapshot !== undefined && isSnapshotFirst) await checkSnapshot(files, snapshot, paced);
   const first = (snapshot?.seqno ?? 0) + 1;
   if (first <= last.seqno) {
-    const middle = await checkEntries(files, first + Math.floor(chance * (last.seqno - first)), last, paced);
+    const middle = await checkEntries(files, first + Math.floor(random() * (last.seqno - first)), last, paced);
     if (middle !== undefined) await checkEntries(files, first, middle, paced);
   }
-  if (snapshot !== undefined) await checkSnapshot(files, snapshot, paced);
+  if (snapshot !== undefined && !isSnapshotFirst) await checkSnapshot(files, snapshot, paced);
 }
 
 /** @returns the first signature among them, or undefined if they were archived meanwhile. */
