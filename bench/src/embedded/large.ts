@@ -67,9 +67,12 @@ interface Usage {
 /** @param project - A folder in which `sealane` and `better-sqlite3` are installed. */
 export async function* benchLarge(isQuick: boolean, project: string): AsyncGenerator<Section> {
   const events = isQuick ? 200_000 : 10_000_000;
-  const rounds = isQuick ? 3 : 11;
-  yield await withDirectory(async (directory) => {
-    async function run(name: Name, size: "small" | "large", program: string): Promise<Usage & { ms: number }> {
+  for (const name of NAMES) yield await measure(name, events, isQuick ? 3 : 11, project);
+}
+
+function measure(name: Name, events: number, rounds: number, project: string): Promise<Section> {
+  return withDirectory(async (directory) => {
+    async function run(size: "small" | "large", program: string): Promise<Usage & { ms: number }> {
       const text = `${EVENTS}\n${OPENING[name]}\nconst tenthsMs = [];\n${program}
         await close();
         const { maxRSS, fsWrite } = process.resourceUsage();
@@ -79,45 +82,38 @@ export async function* benchLarge(isQuick: boolean, project: string): AsyncGener
       const usage: Usage = JSON.parse(stdout);
       return { ms, ...usage };
     }
-    const remarks: string[] = [];
-    const verdicts: Verdict[] = [];
-    for (const name of NAMES) {
-      const own = (what: string, values: readonly number[]) => ({ what, contestant: name, result: spreadOf(values) });
-      await run(name, "small", `await write(0, ${SMALL_EVENTS});`);
-      const { megabytes, writtenBytes, tenthsMs } = await run(name, "large", inTenths(events));
-      const diskBytes = await bytesOf(directory, `${name}-large`);
-      const starts = await Rounds.run(["small", "large", "killed"], rounds, async (state) => {
-        if (state === "killed") await run(name, "large", killedAfter(events)).catch(unlessKilled);
-        return run(
-          name,
-          state === "small" ? state : "large",
-          `await once(${Math.floor(Math.random() * SMALL_EVENTS)});`,
-        );
-      });
-      const micros = tenthsMs.map((ms) => (10_000 * ms) / events);
-      const timeOf = ({ ms }: { readonly ms: number }): number => ms;
-      const small = `the same with ${SMALL_EVENTS.toLocaleString("en")} events`;
-      verdicts.push(
-        { ...verdict("time of a short program", small, starts.ratio("large", "small", timeOf)), contestant: name },
-        { ...verdict("time after `SIGKILL`", small, starts.ratio("killed", "small", timeOf)), contestant: name },
-        own("ms for a short program", starts.values("large", timeOf)),
-        own(
-          "MB of memory for it",
-          starts.values("large", (usage) => usage.megabytes),
-        ),
-        own(
-          "MB of memory after `SIGKILL`",
-          starts.values("killed", (usage) => usage.megabytes),
-        ),
-        own("MB of memory to write all events", [megabytes]),
-        own("µs for each event", [micros.reduce((sum, each) => sum + each) / micros.length]),
-        own("speed of the last tenth, against the second", [(micros[1] ?? 0) / (micros[9] ?? 0)]),
-        own("bytes on disk for each byte of data", [diskBytes / (events * EVENT_BYTES)]),
-        own("bytes written for each byte of data", [writtenBytes / (events * EVENT_BYTES)]),
-      );
-      remarks.push(`${name}, µs for each event, by tenths: ${micros.map(Math.round).join(", ")}.`);
-    }
-    return { title: `An embedded ledger with ${events.toLocaleString("en")} events`, measures: [], verdicts, remarks };
+    const own = (what: string, values: readonly number[]) => ({ what, contestant: name, result: spreadOf(values) });
+    await run("small", `await write(0, ${SMALL_EVENTS});`);
+    const { megabytes, writtenBytes, tenthsMs } = await run("large", inTenths(events));
+    const diskBytes = await bytesOf(directory, `${name}-large`);
+    let kills = 0;
+    const starts = await Rounds.run(["small", "large", "killed"], rounds, async (state) => {
+      if (state === "killed") await run("large", killedAfter(events + 2 * KILLED_EVENTS * kills++)).catch(unlessKilled);
+      return run(state === "small" ? state : "large", `await once(${Math.floor(Math.random() * SMALL_EVENTS)});`);
+    });
+    const micros = tenthsMs.map((ms) => (10_000 * ms) / events);
+    const timeOf = ({ ms }: { readonly ms: number }): number => ms;
+    const small = `the same with ${SMALL_EVENTS.toLocaleString("en")} events`;
+    const verdicts: Verdict[] = [
+      { ...verdict("time of a short program", small, starts.ratio("large", "small", timeOf)), contestant: name },
+      { ...verdict("time after `SIGKILL`", small, starts.ratio("killed", "small", timeOf)), contestant: name },
+      own("ms for a short program", starts.values("large", timeOf)),
+      own(
+        "MB of memory for it",
+        starts.values("large", (usage) => usage.megabytes),
+      ),
+      own(
+        "MB of memory after `SIGKILL`",
+        starts.values("killed", (usage) => usage.megabytes),
+      ),
+      own("MB of memory to write all events", [megabytes]),
+      own("µs for each event", [micros.reduce((sum, each) => sum + each) / micros.length]),
+      own("speed of the last tenth, against the second", [(micros[1] ?? 0) / (micros[9] ?? 0)]),
+      own("bytes on disk for each byte of data", [diskBytes / (events * EVENT_BYTES)]),
+      own("bytes written for each byte of data", [writtenBytes / (events * EVENT_BYTES)]),
+    ];
+    const remarks = [`µs for each event, by tenths: ${micros.map(Math.round).join(", ")}.`];
+    return { title: `${name} with ${events.toLocaleString("en")} events`, measures: [], verdicts, remarks };
   });
 }
 
@@ -129,9 +125,8 @@ function inTenths(events: number): string {
   }`;
 }
 
-/** It writes some of the events again, so that the ledger keeps its keys. */
-function killedAfter(events: number): string {
-  const first = Math.floor(Math.random() * (events - 2 * KILLED_EVENTS));
+/** @param first - A new event. A write that repeats a value would leave nothing to replay. */
+function killedAfter(first: number): string {
   return `await write(${first}, ${first + Math.floor(KILLED_EVENTS * (1 + Math.random()))});
     process.kill(process.pid, "SIGKILL");`;
 }

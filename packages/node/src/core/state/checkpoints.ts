@@ -25,7 +25,7 @@ const DUE_WORK = 32_768;
 /** It also waits for this much work for each page that it would write, so writes hardly suffer. */
 const WORK_PER_UNWRITTEN_PAGE = 4;
 /** A state that is larger than the cache writes its pages anyway. It waits for this many. */
-const DUE_PAGES = 4_096;
+const DUE_PAGES = 2_048;
 /** A node that is idle or stops writes one after this much. A smaller replay takes less time. */
 const WORTHWHILE_WORK = 1_024;
 /** A ledger with less work than this needs no page file. */
