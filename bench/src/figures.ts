@@ -80,12 +80,16 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const channel = await read<Report>("channel");
   const audit = await read<Report>("audit");
   const embedded = await read<Report>("embedded");
+  const large = await read<Report>("large");
+  const cache = await read<Report>("cache");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [[conditionsOf(etcd), ...laterConditions(etcd)].join(" "), ...comparisonTable(etcd)]],
     ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
     ["embedded", [embedded.conditions, ...verdictTable(verdictsOf(embedded))]],
+    ["large", [large.conditions, ...verdictTable(verdictsOf(large))]],
+    ["cache", [cache.conditions, ...verdictTable(verdictsOf(cache))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);
