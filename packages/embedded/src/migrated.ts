@@ -5,6 +5,7 @@ import { performance } from "node:perf_hooks";
 import type { Client } from "@sealane/client";
 import { ClientError } from "@sealane/client/platform";
 import type { App } from "@sealane/node";
+import { parseTxId } from "@sealane/wire";
 import { parseUpgradeState } from "@sealane/wire/api";
 import { pause } from "./clocks.js";
 import { FolderError } from "./errors.js";
@@ -24,7 +25,10 @@ export async function untilMigrated(client: Client, { migrations }: App, timeout
       current,
       failure,
     } = parseUpgradeState(await client.call("GET /node/upgrade")).application;
-    if (failure !== null) throw new FolderError("migration-failed", `the migration "${current}" failed: ${failure}`);
+    if (failure !== null) {
+      await untilCommitted(client, timeoutMs).catch(() => {}); // The failure says more.
+      throw new FolderError("migration-failed", `the migration "${current}" failed: ${failure}`);
+    }
     if (done > migrations.length || (done === migrations.length && current !== null))
       throw new FolderError("other-app", "a later version of this application has migrated the data. Use that one");
     if (done === migrations.length) return;
@@ -34,4 +38,11 @@ export async function untilMigrated(client: Client, { migrations }: App, timeout
     const what = `the migration "${migrations[done]?.name}" has made no progress in ${timeoutMs} ms`;
     throw new ClientError("timeout", `${what}. The disk may be full`, { retryable: true });
   }
+}
+
+/** A stop undoes unsigned entries. So chance would decide which steps before a failure stay. */
+async function untilCommitted(client: Client, timeoutMs: number): Promise<void> {
+  const { lastSeqno } = await client.state();
+  for (const endMs = performance.now() + timeoutMs; performance.now() < endMs; await pause(LOOK_EVERY_MS))
+    if (parseTxId((await client.state()).committed).seqno >= lastSeqno) return;
 }
