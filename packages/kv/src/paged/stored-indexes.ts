@@ -4,7 +4,7 @@
  * An index stays if it has the same version, its functions have the same source text, and they
  * still give the stored places. Otherwise it is derived again from its map. A function that uses a
  * constant or a schema may have changed behind the same text. So it runs on every entry, unless the
- * index has a version. A sample then notices most changes for which somebody forgot the version.
+ * index has a version. If somebody forgets to change that, a sample notices only a broad change.
  *
  * An index that the program does not declare stays until its map changes, because a tool without
  * the application may open a folder too.

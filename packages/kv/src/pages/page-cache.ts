@@ -53,7 +53,7 @@ export class PageCache {
   evictions = 0;
   /** How many pages here the file lacks. */
   unwritten = 0;
-  /** The hand leaves these pages. Invariant: they alone are within the bound. */
+  /** These pages stay in memory. Invariant: together they take less than the bound. */
   locked: SlotSet | undefined;
 
   constructor(file: PageFile | undefined) {

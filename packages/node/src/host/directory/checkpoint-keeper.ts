@@ -5,8 +5,9 @@ import type { NodePages } from "./page-storage.js";
 
 /** How often the keeper looks whether a slow disk has the entries of a checkpoint, in ms. */
 const LOOK_MS = 20;
-/** After a checkpoint, a replay runs this long and this many times as long as that took. */
+/** A replay runs at least this long between two checkpoints. */
 const REPLAY_MS_MIN = 1_000;
+/** It also runs at least this many times as long as the last checkpoint took. */
 const REPLAY_FACTOR = 9;
 
 export class CheckpointKeeper {
