@@ -130,6 +130,7 @@ tests:
       - { series: 'sealane_disk_sync_seconds_bucket{job="sealane", instance="a", le="0.25"}', values: 0+100x20 }
       - { series: 'sealane_disk_sync_seconds_bucket{job="sealane", instance="a", le="+Inf"}', values: 0+100x20 }
       - { series: 'sealane_snapshot_failing{job="sealane", instance="a"}', values: 1x20 }
+      - { series: 'sealane_scrub_failed{job="sealane", instance="a"}', values: 1x20 }
       - { series: 'sealane_issuer_failing{job="sealane", instance="a", issuer="i"}', values: 1x20 }
       - { series: 'sealane_migration_failing{job="sealane", instance="a"}', values: 1x20 }
     promql_expr_test:
@@ -146,6 +147,7 @@ tests:
           - { labels: '{alertname="SealaneQueueFilling"}', value: 1 }
           - { labels: '{alertname="SealaneSlowDisk"}', value: 1 }
           - { labels: '{alertname="SealaneSnapshotsFail"}', value: 1 }
+          - { labels: '{alertname="SealaneScrubFailed"}', value: 1 }
           - { labels: '{alertname="SealaneIssuerFails"}', value: 1 }
           - { labels: '{alertname="SealaneMigrationFailed"}', value: 1 }
   - name: one witness refuses, one is away, and one has missed a few checkpoints

@@ -209,6 +209,14 @@ groups:
           action: >-
             The log of the node has the reason. Without new snapshots, restarts and joins take longer,
             and no chunk may be archived.
+      - alert: SealaneScrubFailed
+        expr: sealane_scrub_failed == 1
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.instance }} has found a damaged file or a wrong index.
+          action: >-
+            The log of the node names it. Keep pages.cache, stop the node, and put a damaged file back
+            from a backup or another node.
       - alert: SealaneIssuerFails
         expr: max by (job, namespace, service, issuer) (sealane_issuer_failing) == 1
         for: 5m

@@ -30,6 +30,9 @@ const leaveOut: Refuse = () => {};
 /** The key of an entry in an index, or why the index cannot take the entry. */
 type Place = Uint8Array | undefined | Misfit;
 
+/** The source text of a function is proof. A version is only the word of the programmer. */
+type Voucher = "source" | "version" | "nothing";
+
 class Misfit {
   readonly error: unknown;
 
@@ -64,9 +67,9 @@ export class Indexes {
     return Array.from(this.#maps, ([map, { definition }]) => ({ map, definition }));
   }
 
-  /** Whether the definition changes with everything that places a map's entries. */
-  isDefinitionWhole(map: string): boolean {
-    return this.#maps.get(map)?.isDefinitionWhole === true;
+  /** What shows that the same definition still gives a map's entries the same places. */
+  vouchedBy(map: string): Voucher {
+    return this.#maps.get(map)?.vouchedBy ?? "nothing";
   }
 
   /** The key of the entry that a key of an index, or of its list of failures, stands for. */
@@ -208,12 +211,15 @@ class IndexesOfMap {
     return JSON.stringify([textOf(key), textOf(value), own]);
   }
 
-  get isDefinitionWhole(): boolean {
+  get vouchedBy(): Voucher {
     const { key, value, indexes = {} } = this.#handle;
-    return Object.values(indexes)
-      .filter(({ version }) => version === undefined)
-      .flatMap((index) => [index.of, ...[key, value, index.key].flatMap(givenTo)])
-      .every((given) => typeof given !== "function" || isSelfContained(String(given)));
+    const opaque = Object.values(indexes).filter((index) =>
+      [index.of, ...[key, value, index.key].flatMap(givenTo)].some(
+        (given) => typeof given === "function" && !isSelfContained(String(given)),
+      ),
+    );
+    if (opaque.length === 0) return "source";
+    return opaque.every(({ version }) => version !== undefined) ? "version" : "nothing";
   }
 
   /** The places of an entry in the indexes. Undefined where it has none. */

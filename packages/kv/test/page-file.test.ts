@@ -299,6 +299,28 @@ describe("an index in a checkpoint", () => {
     expect([world.restart([second]), movedIn(world, second)]).toEqual([["derive notes"], ["key 77"]]);
   });
 
+  test.each([
+    ["no entry has changed", (text) => text, undefined],
+    ["one entry has moved", moving("1077"), "notes"],
+    ["one entry has left it", (text) => (text === "1077" ? undefined : text), "notes"],
+  ])("with a version is checked completely while the map is written, if %s", (_, later, stale) => {
+    let of = (text) => text;
+    const indexes = { start: { key: utf8Text, of: (text) => of(text), version: 1 } };
+    const handle = map("notes", { key: utf8Text, value: json((text) => text), indexes });
+    const { store } = large(handle);
+    of = later;
+    const steps = store.paged.findStaleIndex(store.read("latest"));
+    let step = steps.next();
+    for (let count = 100; !step.done; step = steps.next(), count++) {
+      const tx = store.begin();
+      tx.map(handle).delete(`key ${count}`);
+      tx.map(handle).put(`key ${7 * count}`, `${3 * count}x`);
+      store.apply(tx.writeSet(), { view: view(2), seqno: seqno(store.lastSeqno + 1) });
+      store.compact(store.lastSeqno);
+    }
+    expect(step.value).toBe(stale);
+  });
+
   test.each([Number.NaN, null, "1", () => 1])("cannot have the version %s", (version) => {
     expect(() => large(inVersion(version, String))).toThrow(TypeError);
   });

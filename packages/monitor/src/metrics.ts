@@ -159,7 +159,7 @@ function gaugesOf(reading: Reading): readonly GaugeValue[] {
   return [
     ...gaugeIf("backup_seqno", "The last entry of this node's newest backup.", backedUpSeqno),
     ...(vitals?.past === undefined ? [] : pastGauges(vitals.past, state?.nodeId)),
-    ...(vitals?.cache === undefined ? [] : cacheGauges(vitals.cache)),
+    ...(vitals?.cache === undefined ? [] : cacheGauges(vitals.cache, vitals.hasScrubFailed === true)),
     ...(disk === undefined ? [] : diskGauges(disk)),
     ...(backedUp === undefined ? [] : [backupGauge(backedUp)]),
     ...(state === undefined ? [] : stateGauges(state, vitals?.past?.late)),
@@ -219,13 +219,14 @@ function upgradeGauges({ formats, nodes, next, application }: UpgradeState): rea
   ];
 }
 
-function cacheGauges(cache: NonNullable<Vitals["cache"]>): readonly GaugeValue[] {
+function cacheGauges(cache: NonNullable<Vitals["cache"]>, hasScrubFailed: boolean): readonly GaugeValue[] {
   return [
     ["state_bytes", "All pages of the state, in memory or in pages.cache.", cache.stateBytes],
     ["cache_bytes", "The pages that are in memory.", cache.bytes],
     ["cache_limit_bytes", "The size of the cache. Pages that the disk refuses exceed it.", cache.bytesMax],
     ["cache_page_reads", "Pages that were read from pages.cache since the start.", cache.reads],
     ["cache_page_writes", "Pages that were written to pages.cache since the start.", cache.writes],
+    ["scrub_failed", "1 if the check of the files and indexes after the start has failed.", Number(hasScrubFailed)],
   ];
 }
 

@@ -13,6 +13,7 @@ import { Problems } from "../src/host/shared/problems.js";
 import { found, put, resume } from "./support.js";
 
 const cacheBytes = 16_384;
+const DAMAGED = expect.stringContaining("is damaged");
 
 async function started(path) {
   const dataDir = new DataDir(path);
@@ -20,8 +21,12 @@ async function started(path) {
   const pages = new NodePages(dataDir, suite, keys.keyPair.privateKey, cacheBytes, new Problems());
   const { ledger, unread } = await readBack(dataDir, { suite, app: recordsApp, keys, keyring, pages }, "resume");
   onTestFinished(() => ledger.close().then(() => pages.close()));
-  const run = (chance) =>
-    scrub({ suite, dataDir, keyring, ledger }, unread, () => chance, new AbortController().signal);
+  async function run(chance) {
+    const failures = scrub({ suite, dataDir, keyring, ledger }, unread, () => chance, new AbortController().signal);
+    const messages = [];
+    for await (const { cause } of failures) messages.push(cause.message);
+    return messages;
+  }
   return { ledger, unread, run };
 }
 
@@ -30,6 +35,19 @@ async function flip(path, placeIn) {
   bytes[placeIn(bytes)] ^= 1;
   await writeFile(path, bytes);
 }
+
+test("a node leaves the page file alone once another machine has taken its directory", async () => {
+  const { node, dir } = await found({ cacheBytes });
+  await node.stop();
+  const dataDir = Object.defineProperty(new DataDir(dir), "lost", { value: Promise.resolve() });
+  const { keys } = await survey(dataDir);
+  const pages = new NodePages(dataDir, suite, keys.keyPair.privateKey, cacheBytes, new Problems());
+  await writeFile(join(dir, "pages.cache"), "of the other machine");
+  expect(pages.write(0, [new Uint8Array(4)])).toBe(false);
+  pages.handleLoss("the other machine has written it");
+  pages.close();
+  expect(await readFile(join(dir, "pages.cache"), "utf8")).toBe("of the other machine");
+});
 
 test("a scrub passes intact files, and finds one bit in the snapshot or in any later entry", async () => {
   const first = await found({ cacheBytes, snapshotEvery: 10 });
@@ -45,7 +63,7 @@ test("a scrub passes intact files, and finds one bit in the snapshot or in any l
   const entries = await ledger.read(snapshot.seqno + 1, last.seqno);
   expect(entries.length).toBeGreaterThan(12);
   const chances = [0, 0.5, 0.99];
-  await Promise.all(chances.map(run));
+  expect(await Promise.all(chances.map(run))).toEqual([[], [], []]);
 
   const damages = entries.map((entry, index) => [
     ledger.filesAfter(snapshot.seqno + index)[0].path.slice(first.dir.length),
@@ -59,7 +77,12 @@ test("a scrub passes intact files, and finds one bit in the snapshot or in any l
       await cp(first.dir, copy, { recursive: true });
       const other = await started(copy);
       await flip(join(copy, name), placeIn);
-      await Promise.all(chances.map((chance) => expect(other.run(chance)).rejects.toThrow(/is damaged/)));
+      expect(await Promise.all(chances.map(other.run))).toEqual(chances.map(() => [DAMAGED]));
     }),
   );
+
+  // Neither one damage nor the name of a later snapshot hides another damage.
+  for (const [name, placeIn] of [damages[0], damages.at(-1)]) await flip(join(first.dir, name), placeIn);
+  await writeFile(join(first.dir, "snapshots", "snapshot_9000_9001.committed"), "");
+  expect(await Promise.all(chances.map(run))).toEqual(chances.map(() => [DAMAGED, DAMAGED]));
 });

@@ -4,9 +4,10 @@ import { isIndex } from "../indexes.js";
 import type { Maps } from "../maps.js";
 import { type PageFile, type PageRef, SLOT_BYTES, slotsFor } from "../pages/page-file.js";
 import type { SlotSet } from "../pages/slots.js";
+import type { StateReader } from "../reader.js";
 import { type Checkpoint, encodeRecord, writeHead } from "./checkpoint.js";
 import { type CopiedMap, RankedCopy, type Ranking } from "./ranked-copy.js";
-import { adoptIndexes, type IndexWork, indexesToStore, type StoredIndexes } from "./stored-indexes.js";
+import { adoptIndexes, findStaleIndex, type IndexWork, indexesToStore, type StoredIndexes } from "./stored-indexes.js";
 
 /** A step of a checkpoint writes this many bytes, which takes about a millisecond. */
 const STEP_BYTES = 256 * 1024;
@@ -85,9 +86,13 @@ export class PagedState {
   /** Yields at each pause, while it compares indexes with their maps or derives them again. */
   *adoptIndexes(): Generator<IndexWork, void, undefined> {
     const { writes } = this.#file;
-    const random = (count: number): number => (this.#file.storage.randomBytes(1)[0] ?? 0) % count;
-    this.#undeclared = yield* adoptIndexes(this.#maps, this.#undeclared, random);
+    this.#undeclared = yield* adoptIndexes(this.#maps, this.#undeclared, this.#random);
     this.hasNewIndexes = this.unwrittenPages > 0 || this.#file.writes > writes;
+  }
+
+  /** The store may change at each pause. @returns a map whose indexes have an outdated version. */
+  findStaleIndex(latest: StateReader): Generator<undefined, string | undefined, undefined> {
+    return findStaleIndex(this.#maps, latest, this.#random);
   }
 
   /**
@@ -132,6 +137,8 @@ export class PagedState {
       },
     };
   }
+
+  readonly #random = (count: number): number => (this.#file.storage.randomBytes(1)[0] ?? 0) % count;
 
   *#steps(pin: SlotSet, record: PageRef, recordBytes: number): CheckpointSteps {
     const { pages } = this.#maps;

@@ -5,6 +5,7 @@
  * still give the stored places. Otherwise it is derived again from its map. A function that uses a
  * constant or a schema may have changed behind the same text. So it runs on every entry, unless the
  * index has a version. If somebody forgets to change that, a sample notices only a broad change.
+ * `findStaleIndex` notices the others, while the store is in use.
  *
  * An index that the program does not declare stays until its map changes, because a tool without
  * the application may open a folder too.
@@ -13,6 +14,7 @@ import { equalBytes } from "@sealane/wire";
 import { ownerOfIndex } from "../indexes.js";
 import type { Maps } from "../maps.js";
 import { anyEntryIn, dropTree, entriesIn, type WalkedEntry } from "../pages/walk.js";
+import type { StateReader } from "../reader.js";
 
 /** A map with at most this many entries is always compared completely. */
 const COMPARED_MAX = 1_000;
@@ -20,6 +22,11 @@ const COMPARED_MAX = 1_000;
 const SAMPLE_ENTRIES = 64;
 /** Deriving this many entries takes some milliseconds. */
 const STEP_ENTRIES = 256;
+
+/** Checking this many entries takes about a millisecond, if each needs a page from the file. */
+const CHECKED_STEP_ENTRIES = 32;
+
+type Entry = Pick<WalkedEntry, "key" | "value">;
 
 /** A start goes through every entry of this map, which can take long. */
 export interface IndexWork {
@@ -57,7 +64,7 @@ export function* adoptIndexes(
     const { map, definition, changedAt } = each;
     const { size = 0, changedAt: lastChange = 0 } = maps.latest.get(map) ?? {};
     if (changedAt !== lastChange || (declared.get(map) ?? definition) !== definition) continue;
-    const isSampled = size > COMPARED_MAX && maps.indexes.isDefinitionWhole(map);
+    const isSampled = size > COMPARED_MAX && maps.indexes.vouchedBy(map) !== "nothing";
     if (!declared.has(map) || (isSampled ? samplesFit(maps, map, random) : yield* allFit(maps, map))) kept.push(each);
   }
   const isKept = (map: string | undefined): boolean => kept.some((each) => each.map === map);
@@ -79,6 +86,34 @@ export function* adoptIndexes(
   }
   maps.commitAll();
   return kept.filter(({ map }) => !declared.has(map));
+}
+
+/**
+ * Checks every entry of the indexes that only a version vouches for. The store may change at each
+ * pause. It begins at random entries, so that short processes cover all of them between them.
+ * @returns the first map whose indexes do not fit it.
+ */
+export function* findStaleIndex(
+  maps: Maps,
+  latest: StateReader,
+  random: (count: number) => number,
+): Generator<undefined, string | undefined, undefined> {
+  const trees = [...maps.latest.keys()].filter(
+    (name) => maps.indexes.vouchedBy(ownerOfIndex(name) ?? name) === "version",
+  );
+  trees.push(...trees.splice(0, trees.length === 0 ? 0 : random(trees.length)));
+  let count = 0;
+  for (const name of trees) {
+    const root = maps.latest.get(name)?.root;
+    const middle = root && anyEntryIn(maps.pages, root, random).key;
+    for (const range of middle === undefined ? [] : [{ gte: middle }, { lt: middle }]) {
+      for (const [key, value] of latest.entries(name, range)) {
+        if (!fits(maps, name, { key, value })) return ownerOfIndex(name) ?? name;
+        if (++count % CHECKED_STEP_ENTRIES === 0) yield;
+      }
+    }
+  }
+  return undefined;
 }
 
 /** Compares sums of hashes, so that it reads the map and each index only once, and in order. */
@@ -109,26 +144,28 @@ function* allFit(maps: Maps, map: string): Generator<IndexWork, boolean, undefin
 }
 
 function samplesFit(maps: Maps, map: string, random: (count: number) => number): boolean {
-  function* samples(name: string): Generator<WalkedEntry, void, undefined> {
-    const version = maps.latest.get(name);
-    for (let left = SAMPLE_ENTRIES; version !== undefined && left > 0; left--)
-      yield anyEntryIn(maps.pages, version.root, random);
-  }
-  for (const entry of samples(map)) {
-    for (const { name, writes } of derived(maps, map, entry))
-      if (writes.some(([place]) => maps.latestValue(name, place) === undefined)) return false;
-  }
-  for (const index of [...maps.latest.keys()].filter((name) => ownerOfIndex(name) === map)) {
-    for (const { key: place } of samples(index)) {
-      const key = maps.indexes.entryKeyIn(index, place);
-      const value = maps.latestValue(map, key);
-      const expected = value && derived(maps, map, { key, value }).find(({ name }) => name === index);
-      if (expected?.writes.some(([own]) => equalBytes(own, place)) !== true) return false;
-    }
+  for (const [name, { root }] of maps.latest) {
+    if (name !== map && ownerOfIndex(name) !== map) continue;
+    for (let left = SAMPLE_ENTRIES; left > 0; left--)
+      if (!fits(maps, name, anyEntryIn(maps.pages, root, random))) return false;
   }
   return true;
 }
 
-function derived({ indexes }: Maps, name: string, { key, value }: Pick<WalkedEntry, "key" | "value">) {
+/** An entry of a map must have all its places, and a place in an index must have its entry. */
+function fits(maps: Maps, tree: string, entry: Entry): boolean {
+  const map = ownerOfIndex(tree);
+  if (map === undefined) {
+    return derived(maps, tree, entry).every(({ name, writes }) =>
+      writes.every(([place]) => maps.latestValue(name, place) !== undefined),
+    );
+  }
+  const key = maps.indexes.entryKeyIn(tree, entry.key);
+  const value = maps.latestValue(map, key);
+  const expected = value && derived(maps, map, { key, value }).find(({ name }) => name === tree);
+  return expected?.writes.some(([place]) => equalBytes(place, entry.key)) === true;
+}
+
+function derived({ indexes }: Maps, name: string, { key, value }: Entry) {
   return indexes.follow({ name, writes: [[key, value]], removes: [] }, () => undefined);
 }

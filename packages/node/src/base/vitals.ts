@@ -29,6 +29,8 @@ export interface Vitals {
   readonly past?: PastState;
   /** The pages of the state. A node without a page file keeps all in memory, and has no numbers. */
   readonly cache?: CacheState;
+  /** Whether the check after its start has found a damaged file, or an index that keeps moving. */
+  readonly hasScrubFailed?: boolean;
 }
 
 /** Something that a busy service can fill. docs/spec/bounds.md says what happens then. */

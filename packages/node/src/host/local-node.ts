@@ -14,8 +14,8 @@ import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
-import { NodePages, PAGES_FILE, unlessLostPage, VERIFY_SOURCES } from "./directory/page-storage.js";
-import { scrub } from "./directory/scrub.js";
+import { NodePages, PAGES_FILE, unlessLostPage } from "./directory/page-storage.js";
+import { scrub, scrubIndexes } from "./directory/scrub.js";
 import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
@@ -71,6 +71,9 @@ export class LocalNode implements RunningNode {
   #stop: Promise<void> | undefined;
   /** The times at which the page file has lost a page, within the last hour. */
   #lossesMs: number[] = [];
+  #hasScrubFailed = false;
+  /** The maps whose indexes this node has derived again, because a scrub found them wrong. */
+  readonly #staleMaps = new Set<string>();
 
   private constructor(setup: Setup, ports: NodePorts) {
     const { signal } = this.#stopping;
@@ -152,7 +155,8 @@ export class LocalNode implements RunningNode {
 
   get vitals(): Vitals | undefined {
     const vitals = unlessThrown(LostPageError, () => this.#host?.core.vitals);
-    return vitals && { ...vitals, queues: [...vitals.queues, ...this.#ports.queues] };
+    if (vitals === undefined) return undefined;
+    return { ...vitals, queues: [...vitals.queues, ...this.#ports.queues], hasScrubFailed: this.#hasScrubFailed };
   }
 
   get certificateEnds(): ReadonlyMap<CertificateName, number> {
@@ -203,14 +207,17 @@ export class LocalNode implements RunningNode {
     );
   }
 
-  /** To its clients and to the other nodes, this looks like a crash and a restart. */
-  async #rebuild(host: NodeHost): Promise<void> {
+  /**
+   * To its clients and to the other nodes, this looks like a crash and a restart.
+   * @param staleMap - No page is lost, and only the indexes of this map are built again.
+   */
+  async #rebuild(host: NodeHost, staleMap?: string): Promise<void> {
     const { keyring } = host;
     this.#host = undefined;
     this.#asked = host.serviceCertificate;
     await host.stop();
-    this.#countLoss();
-    await this.#enter((site) => resume(site, keyring));
+    if (staleMap === undefined) this.#countLoss();
+    await this.#enter((site) => resume(site, keyring, staleMap));
   }
 
   async #takePart(beginning: Beginning): Promise<void> {
@@ -229,7 +236,8 @@ export class LocalNode implements RunningNode {
     this.#host = host;
     void host.ready.promise.then(this.#ready.resolve);
     void host.retired.promise.then(() => this.#noteRetired(host));
-    this.#scrub(beginning, host.stopping);
+    this.#scrubFiles(beginning, host).catch(this.#fail);
+    this.#scrubIndexes(beginning, host).catch(this.#fail);
     const peers = this.#peers;
     if (peers !== undefined) {
       host.onFarBehind = (wanted) =>
@@ -245,14 +253,30 @@ export class LocalNode implements RunningNode {
     if (type === "resume") peers?.announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
   }
 
-  #scrub({ unread, keyring, ledger }: Beginning, stopping: AbortSignal): void {
+  async #scrubFiles({ unread, keyring, ledger }: Beginning, { stopping }: NodeHost): Promise<void> {
     if (unread === undefined) return;
     const { settings, dataDir, problems } = this.#site;
-    scrub({ suite: settings.suite, dataDir, keyring, ledger }, unread, Math.random, stopping).catch(
-      (cause: unknown) => {
-        if (!stopping.aborted) problems.failed(VERIFY_SOURCES, cause);
-      },
+    const files = { suite: settings.suite, dataDir, keyring, ledger };
+    for await (const { what, cause } of scrub(files, unread, Math.random, stopping)) {
+      this.#hasScrubFailed = true;
+      problems.failed(what, cause);
+    }
+  }
+
+  async #scrubIndexes({ unread, start }: Beginning, host: NodeHost): Promise<void> {
+    if (unread === undefined || start.type !== "resume") return;
+    const map = await scrubIndexes(start.replay.state.store, host.stopping).catch((error: unknown) =>
+      host.stopping.aborted ? undefined : unlessLostPage(error),
     );
+    if (map === undefined || host.stopping.aborted || this.#site.signal.aborted) return;
+    if (this.#staleMaps.has(map)) {
+      this.#hasScrubFailed = true;
+      const why = "they give one entry different places at different times. Let them depend on the entry alone";
+      this.#site.problems.failed(`keep the indexes of "${map}" in ${PAGES_FILE}`, new Error(why));
+      return;
+    }
+    this.#staleMaps.add(map);
+    await this.#keepDirectory(this.#rebuild(host, map));
   }
 
   /**

@@ -16,8 +16,6 @@ import type { DataDir } from "./data-dir.js";
 import { reserveOf } from "./room.js";
 
 export const PAGES_FILE = "pages.cache";
-/** What a node cannot do if its scrub has failed. */
-export const VERIFY_SOURCES = `verify the files from which it would build ${PAGES_FILE} again`;
 const KEY_LABEL = utf8("sealane page file");
 const WRITE = `write ${PAGES_FILE}, so its state takes more memory and its next start more time`;
 /** The file grows by this much between two looks at the free room. */
@@ -44,6 +42,8 @@ export class NodePages implements PageStorage {
   #isDiscarded = false;
   #isNew = false;
   #isClosed = false;
+  /** The file belongs to the machine that has taken the directory. */
+  #isTaken = false;
   /** Writes up to here need no look at the free room. */
   #allowedBytes = 0;
 
@@ -59,6 +59,9 @@ export class NodePages implements PageStorage {
     for (const bytes of [secret, key]) suite.wipe(bytes);
     this.randomBytes = (length) => suite.randomBytes(length);
     this.file = new PageFile(this);
+    void dataDir.lost.then(() => {
+      this.#isTaken = true;
+    });
   }
 
   read(position: number, length: number): Uint8Array {
@@ -71,7 +74,7 @@ export class NodePages implements PageStorage {
   }
 
   write(position: number, parts: readonly Uint8Array[]): boolean {
-    if (this.#isClosed) return false;
+    if (this.#isClosed || this.#isTaken) return false;
     try {
       const length = parts.reduce((sum, part) => sum + part.length, 0);
       if (this.#isDiscarded) this.#remove();
@@ -89,7 +92,7 @@ export class NodePages implements PageStorage {
     if (position === 0) {
       this.#isDiscarded = true;
       this.lost = undefined;
-    } else if (this.#descriptor !== undefined) {
+    } else if (this.#descriptor !== undefined && !this.#isTaken) {
       try {
         const { size } = fs.fstatSync(this.#descriptor);
         if (size < 1.25 * position + GROWTH_BYTES) return;
@@ -109,7 +112,7 @@ export class NodePages implements PageStorage {
   /** Call this when the node has accepted its other files. */
   removeIfDiscarded(): void {
     try {
-      if (this.#isDiscarded) this.#remove();
+      if (this.#isDiscarded && !this.#isTaken) this.#remove();
     } catch (cause) {
       this.#problems.failed(WRITE, cause);
     }

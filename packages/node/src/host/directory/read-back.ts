@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { type Checkpoint, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
-import { LedgerError, type LedgerFile, LedgerSecrets } from "@sealane/ledger";
+import { LedgerError, type LedgerFile } from "@sealane/ledger";
 import {
   type FoundLedger,
   inspectLedger,
@@ -26,7 +26,7 @@ import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 import { nowMs } from "../shared/clock.js";
 import { asNodeError, NodeError } from "../shared/errors.js";
-import type { NodeKeys, ReadingKeys } from "../shared/keyring.js";
+import { type NodeKeys, type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import { finishSettingAside } from "./aside-chunks.js";
 import { CheckpointKeeper } from "./checkpoint-keeper.js";
@@ -47,6 +47,7 @@ const TOLD_INDEX_MS = 1_000;
 const INDEX_REASONS = {
   compare: "they use a schema or other code, and have no `version` that would spare each start this check",
   derive: "they are not stored yet, or they or the map have changed",
+  stale: "they have changed but their `version` has not, so searches may have missed entries",
 };
 /** These maps say whether a node can start from a state. */
 const OF_THE_SERVICE = /^public:(ccf|sealane)\./;
@@ -59,6 +60,8 @@ export interface Owner {
   readonly keyring: ReadingKeys;
   /** Without it, the state stays in memory. */
   readonly pages?: NodePages | undefined;
+  /** The stored indexes of this map are known to be wrong. */
+  readonly staleMap?: string | undefined;
   /** Ends a long start. */
   readonly signal?: AbortSignal | undefined;
   /** If given, only a snapshot with one of these digests (hex) is used. */
@@ -153,8 +156,8 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
   } catch (cause) {
     if (cause instanceof FaultError) throw asNodeError(cause);
     if (!(cause instanceof LedgerError)) throw cause;
-    const message = `The ledger of this node cannot be opened: ${errorMessage(cause)}. Check its files.`;
-    throw new NodeError("fault", message, { cause });
+    const what = `The ledger of this node cannot be opened: ${errorMessage(cause)}`;
+    throw new NodeError("fault", `${what}. Check its files with "sealane ledger verify".`, { cause });
   }
 }
 
@@ -189,16 +192,20 @@ async function startAt(
   checkpoint: Checkpoint,
   restart: Restart<SnapshotName>,
   found: FoundLedger,
-  { signal }: Owner,
+  { signal, staleMap }: Owner,
   { observer }: DataDir,
 ): Promise<string | undefined> {
   const isHeld = checkpoint.seqno >= found.firstSeqno && checkpoint.seqno <= found.lastSeqno;
-  const steps = restart.handleCheckpoint(checkpoint, isHeld ? await found.entryAt(checkpoint.seqno) : undefined);
+  const entry = isHeld ? await found.entryAt(checkpoint.seqno) : undefined;
+  const indexes = checkpoint.indexes.filter(({ map }) => map !== staleMap);
+  const steps = restart.handleCheckpoint({ ...checkpoint, indexes }, entry);
+  if (staleMap !== undefined)
+    observer?.({ type: "rebuilding", map: staleMap, why: INDEX_REASONS.stale, atMs: nowMs() });
   const beganMs = nowMs();
   for (let told: string | undefined, step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
     const { map, type } = step.value;
-    if (`${type} ${map}` !== told && nowMs() - beganMs >= TOLD_INDEX_MS) {
+    if (map !== staleMap && `${type} ${map}` !== told && nowMs() - beganMs >= TOLD_INDEX_MS) {
       observer?.({ type: "rebuilding", map, why: INDEX_REASONS[type], atMs: nowMs() });
       told = `${type} ${map}`;
     }
@@ -290,7 +297,6 @@ async function contentOf(
   pages: PageFile | undefined,
   wanted = /^/,
 ): Promise<StartSnapshot | LedgerError> {
-  const services = [keyring.service.certificate, ...(keyring.formerServices ?? [])];
   const state = new SnapshotState(app.indexedMaps, pages);
   const { verifySnapshotFile } = await import("./verifiers.js");
   try {
@@ -301,8 +307,7 @@ async function contentOf(
     };
     const { base, snapshot } = await verifySnapshotFile(name, digests.recording({ size: file.size, read }), {
       suite,
-      secrets: new LedgerSecrets(keyring.ledgerSecrets),
-      serviceCertificates: services.map((der) => pemEncode("CERTIFICATE", der)),
+      ...snapshotKeysOf(keyring),
       take: (map, start) => (wanted.test(map.name) ? state.take(map, start) : undefined),
     });
     if (snapshotDigests?.has(hex(snapshot.digest)) === false)

@@ -5,22 +5,20 @@
  *
  * A node that finds damage says so and continues, because its state may be the last good copy.
  */
-import { performance } from "node:perf_hooks";
-import { setTimeout as delay } from "node:timers/promises";
-import { type CryptoSuite, pemEncode } from "@sealane/crypto";
-import { LedgerError, type LedgerFile, LedgerSecrets } from "@sealane/ledger";
+import { join } from "node:path";
+import type { CryptoSuite } from "@sealane/crypto";
+import type { Store } from "@sealane/kv";
+import { LedgerError, type LedgerFile } from "@sealane/ledger";
 import type { Leaf } from "@sealane/ledger/backup";
 import { type FileLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { EarlierChunk } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorMessage, seqno } from "@sealane/wire";
-import type { ReadingKeys } from "../shared/keyring.js";
+import { type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
+import { type Paced, pacer } from "./pace.js";
+import { PAGES_FILE } from "./page-storage.js";
 
-/** A node that starts has more urgent work, and a short program has ended by then. */
-const FIRST_PAUSE_MS = 1_000;
-/** Each pause is this many times as long as the work before it. */
-const PAUSE_FACTOR = 30;
 /** The check of this many bytes takes some milliseconds at most. */
 const READ_BYTES = 128 * 1024;
 
@@ -39,37 +37,59 @@ export interface Scrubbed {
   readonly ledger: FileLedger;
 }
 
-/** Runs a read, after a pause for the work since the last one. */
-type Paced = <T>(read: () => Promise<T>) => Promise<T>;
+export interface ScrubFailure {
+  /** It completes the sentence "This node cannot …". */
+  readonly what: string;
+  /** It names the damaged file. */
+  readonly cause: unknown;
+}
 
 /**
- * It keeps no process alive.
+ * Yields at most one failure for the snapshot and one for the entries. It ends after an abort.
  * @param random - Returns a number from 0 to 1. It chooses what is checked first, so that processes
  * which never run for long still cover all entries between them.
- * @throws an error that names the damaged file, or any error after an abort.
  */
-export async function scrub(
+export async function* scrub(
   files: Scrubbed,
   { snapshot, last }: Unread,
   random: () => number,
   signal: AbortSignal,
-): Promise<void> {
-  let resumedMs: number | undefined;
-  const paced: Paced = async (read) => {
-    const pauseMs = resumedMs === undefined ? FIRST_PAUSE_MS : PAUSE_FACTOR * (performance.now() - resumedMs);
-    await delay(Math.min(pauseMs, FIRST_PAUSE_MS), undefined, { signal, ref: false });
-    const result = await read();
-    resumedMs = performance.now();
-    return result;
-  };
-  const isSnapshotFirst = random() < 0.5;
-  if (snapshot !== undefined && isSnapshotFirst) await checkSnapshot(files, snapshot, paced);
+): AsyncGenerator<ScrubFailure, void, undefined> {
+  const paced = pacer(signal);
   const first = (snapshot?.seqno ?? 0) + 1;
-  if (first <= last.seqno) {
-    const middle = await checkEntries(files, first + Math.floor(random() * (last.seqno - first)), last, paced);
-    if (middle !== undefined) await checkEntries(files, first, middle, paced);
+  const checks = Object.entries({
+    async snapshot(): Promise<void> {
+      if (snapshot !== undefined) await checkSnapshot(files, snapshot, paced);
+    },
+    async entries(): Promise<void> {
+      if (first > last.seqno) return;
+      const middle = await checkEntries(files, first + Math.floor(random() * (last.seqno - first)), last, paced);
+      if (middle !== undefined) await checkEntries(files, first, middle, paced);
+    },
+  });
+  for (const [name, check] of random() < 0.5 ? checks : checks.reverse()) {
+    try {
+      await check();
+    } catch (cause) {
+      if (signal.aborted) return;
+      yield { what: `verify the ${name} from which it would build ${PAGES_FILE} again`, cause };
+    }
   }
-  if (snapshot !== undefined && !isSnapshotFirst) await checkSnapshot(files, snapshot, paced);
+}
+
+/**
+ * A start takes only samples of an index that has a version. This checks the rest.
+ * @returns a map whose indexes have changed behind their version.
+ * @throws LostPageError, or any error after an abort.
+ */
+export async function scrubIndexes(store: Store, signal: AbortSignal): Promise<string | undefined> {
+  const paced = pacer(signal);
+  for (const steps = store.paged?.findStaleIndex(store.read("latest")); ; ) {
+    await paced(async () => {});
+    signal.throwIfAborted(); // Another core may have the page file by now.
+    const step = steps?.next();
+    if (step?.done !== false) return step?.value;
+  }
 }
 
 /** @returns the first signature among them, or undefined if they were archived meanwhile. */
@@ -100,30 +120,21 @@ async function checkEntries(
 
 async function checkSnapshot({ suite, dataDir, keyring }: Scrubbed, name: SnapshotName, paced: Paced): Promise<void> {
   const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath, dataDir.disk);
-  const services = [keyring.service.certificate, ...(keyring.formerServices ?? [])];
   try {
     const file = await paced(() => directory.file(name.name));
     const { takeNothing, verifySnapshotFile } = await import("./verifiers.js");
     const read: LedgerFile["read"] = (...range) => paced(() => file.read(...range));
-    await verifySnapshotFile(
-      name,
-      { size: file.size, read },
-      {
-        suite,
-        secrets: new LedgerSecrets(keyring.ledgerSecrets),
-        serviceCertificates: services.map((der) => pemEncode("CERTIFICATE", der)),
-        take: takeNothing,
-      },
-    );
+    await verifySnapshotFile(name, { size: file.size, read }, { suite, ...snapshotKeysOf(keyring), take: takeNothing });
   } catch (error) {
-    // A newer snapshot may have replaced it.
-    if ((await directory.list()).some(({ committed, seqno: at }) => committed && at > name.seqno)) return;
-    throw damaged(`${dataDir.snapshotsPath}/${name.name}`, error);
+    // The node removes it when it has newer ones.
+    const others = (await directory.list()).filter(({ committed }) => committed);
+    if (others.length > 0 && others.every(({ seqno: at }) => at > name.seqno)) return;
+    throw damaged(join(dataDir.snapshotsPath, name.name), error);
   }
 }
 
 function damaged(path: string, error: unknown): unknown {
   if (!(error instanceof LedgerError) || error.code === "storage-failed") return error;
-  const advice = "Keep pages.cache, and put the damaged file back from a backup or another node";
+  const advice = `Keep ${PAGES_FILE}, put the file back from a backup or another node, and run "sealane ledger verify"`;
   return new LedgerError("corrupt", `${path} is damaged (${errorMessage(error)}). ${advice}`);
 }

@@ -14,6 +14,7 @@ import {
 } from "@sealane/crypto";
 import { readServiceCertificate } from "@sealane/crypto/files";
 import { InputError } from "@sealane/crypto/input";
+import { LedgerSecrets } from "@sealane/ledger";
 import { fromBase64, type NodeId, seqno, type View } from "@sealane/wire";
 import type { JoinedNetwork, NetworkNode } from "@sealane/wire/api";
 import type { CertificateOutput } from "../../core/log/log-output.js";
@@ -187,4 +188,13 @@ export function privatePem(suite: CryptoSuite, { privateKey }: KeyPair): string 
 
 export function decodeSecret({ key, ...secret }: Omit<KeptSecret, "key"> & { readonly key: string }): KeptSecret {
   return { ...secret, key: fromBase64(key) };
+}
+
+/** What verifies and opens a snapshot of this service, also one from before a recovery. */
+export function snapshotKeysOf({ service, formerServices = [], ledgerSecrets }: ReadingKeys): {
+  readonly secrets: LedgerSecrets;
+  readonly serviceCertificates: string[];
+} {
+  const serviceCertificates = [service.certificate, ...formerServices].map((der) => pemEncode("CERTIFICATE", der));
+  return { secrets: new LedgerSecrets(ledgerSecrets), serviceCertificates };
 }

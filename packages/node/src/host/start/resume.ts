@@ -3,9 +3,13 @@ import { readBack } from "../directory/read-back.js";
 import type { Keyring } from "../shared/keyring.js";
 import { type Beginning, begin, type Site } from "./beginning.js";
 
-/** @throws NodeError `fault` if the ledger does not verify, `data-dir-damaged`. */
-export async function resume(site: Site, keyring: Keyring): Promise<Beginning> {
+/**
+ * @param staleMap - The indexes of this map are derived again.
+ * @throws NodeError `fault` if the ledger does not verify, `data-dir-damaged`.
+ */
+export async function resume(site: Site, keyring: Keyring, staleMap?: string): Promise<Beginning> {
   const { settings, keys, dataDir, pages, signal } = site;
-  const { replay, ...files } = await readBack(dataDir, { ...settings, keys, keyring, pages, signal }, "resume");
+  const owner = { ...settings, keys, keyring, pages, signal, staleMap };
+  const { replay, ...files } = await readBack(dataDir, owner, "resume");
   return begin(site, { ...files, keyring, start: { type: "resume", replay, nodes: keyring.nodes } });
 }

@@ -1,0 +1,23 @@
+/** Slows work in the background down, so that a node hardly notices it. */
+import { performance } from "node:perf_hooks";
+import { setTimeout as delay } from "node:timers/promises";
+
+/** A node that starts has more urgent work, and a short program has ended by then. */
+const FIRST_PAUSE_MS = 1_000;
+/** Each pause is this many times as long as the work before it. */
+const PAUSE_FACTOR = 30;
+
+/** Pauses for the work since the last call, and then runs a read, whose time does not count. */
+export type Paced = <T>(read: () => Promise<T>) => Promise<T>;
+
+/** Its pauses keep no process alive, and throw after an abort. */
+export function pacer(signal: AbortSignal): Paced {
+  let resumedMs: number | undefined;
+  return async (read) => {
+    const pauseMs = resumedMs === undefined ? FIRST_PAUSE_MS : PAUSE_FACTOR * (performance.now() - resumedMs);
+    await delay(Math.min(pauseMs, FIRST_PAUSE_MS), undefined, { signal, ref: false });
+    const result = await read();
+    resumedMs = performance.now();
+    return result;
+  };
+}
