@@ -19,6 +19,7 @@ const TAG_BYTES = 16;
 export const SEAL_BYTES = NONCE_BYTES + TAG_BYTES;
 /** File systems read and write blocks of this size. */
 export const SLOT_BYTES = 4_096;
+const ZEROS = new Uint8Array(SLOT_BYTES);
 const VERSIONS = 2 ** 48;
 const MAGIC = utf8("sealane pages 1\n");
 
@@ -79,7 +80,11 @@ export class PageFile {
 
   /** @returns false if the disk refuses the page. */
   write({ slot, version }: PageRef, bytes: Uint8Array): boolean {
-    return this.storage.write(slot * SLOT_BYTES, this.#seal(slot, version, bytes));
+    const parts = this.#seal(slot, version, bytes);
+    // To change a part of a block, the system would first read that block from the disk.
+    const rest = slotsFor(bytes.length) * SLOT_BYTES - SEAL_BYTES - bytes.length;
+    if (rest > 0) parts.push(ZEROS.subarray(0, rest));
+    return this.storage.write(slot * SLOT_BYTES, parts);
   }
 
   /** @returns new bytes. @throws {LostPageError} */
