@@ -48,7 +48,8 @@ const PAUSE_MS = 50;
 const POLL_MS_MAX = 300_000;
 /** A server is idle if it uses less than this share of a processor for so long. */
 const IDLE_SHARE_MAX = 0.05;
-const IDLE_MS = 300;
+/** A node begins a checkpoint after one idle second, which must not slow the next contestant. */
+const IDLE_MS = 1_300;
 /** The clock ticks of `/proc`. Every Linux that Node.js runs on has 100 in a second. */
 const MS_PER_TICK = 10;
 const BYTES_PER_KB = 1024;
