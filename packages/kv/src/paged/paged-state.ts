@@ -64,6 +64,10 @@ export class PagedState {
     };
   }
 
+  get fitsCache(): boolean {
+    return this.#maps.pages.slots.takenCount * SLOT_BYTES <= this.#file.storage.cacheBytes;
+  }
+
   /** Whether a snapshot can use `keepCommitted` of the store, which is cheaper than a copy. */
   get canKeep(): boolean {
     return this.#maps.pages.canLock;
@@ -73,9 +77,9 @@ export class PagedState {
     return this.#last !== undefined;
   }
 
-  /** How many pages in memory the file lacks. */
+  /** How many pages in memory the file lacks. A long value counts by its size. */
   get unwrittenPages(): number {
-    return this.#maps.pages.cache.unwritten;
+    return Math.ceil(this.#maps.pages.cache.unwrittenBytes / SLOT_BYTES);
   }
 
   /** How many pages of the last checkpoint were replaced. A replay would read each of them. */

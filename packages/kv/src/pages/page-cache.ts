@@ -51,8 +51,8 @@ export class PageCache {
   readonly #values = new ValueMemory();
   /** How many pages have left to make room. */
   evictions = 0;
-  /** How many pages here the file lacks. */
-  unwritten = 0;
+  /** How many bytes here the file lacks. */
+  unwrittenBytes = 0;
   /** These pages stay in memory. Invariant: together they take less than the bound. */
   locked: SlotSet | undefined;
 
@@ -96,7 +96,7 @@ export class PageCache {
     if (++this.#count > this.#buckets.length) this.#grow();
     this.#link(page);
     this.#bytes += page.bytes.length;
-    if (!isInFile) this.unwritten += 1;
+    if (!isInFile) this.unwrittenBytes += page.bytes.length;
     return page;
   }
 
@@ -112,7 +112,7 @@ export class PageCache {
     page.next = undefined;
     this.#count -= 1;
     this.#bytes -= page.bytes.length;
-    if (!page.isInFile) this.unwritten -= 1;
+    if (!page.isInFile) this.unwrittenBytes -= page.bytes.length;
     if (page.bytes.length !== PAGE_BYTES) this.#values.free(page.bytes);
     else if (this.#spare.length < SPARE_PAGES_MAX) this.#spare.push(page);
   }
@@ -122,7 +122,7 @@ export class PageCache {
     if (page.isInFile) return true;
     page.group = 0;
     page.isInFile = this.#file?.write(page, page.bytes) ?? false;
-    if (page.isInFile) this.unwritten -= 1;
+    if (page.isInFile) this.unwrittenBytes -= page.bytes.length;
     this.#skipsLeft = page.isInFile ? 0 : SKIPS_AFTER_REFUSAL;
     return page.isInFile;
   }

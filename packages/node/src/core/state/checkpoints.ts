@@ -22,8 +22,13 @@ const SNAPSHOT_BYTES_PER_WORK = 256;
 
 /** A busy node writes a checkpoint after this much work. Its replay takes about half a second. */
 const DUE_WORK = 32_768;
-/** It also waits for this much work for each page that it would write, so writes hardly suffer. */
-const WORK_PER_UNWRITTEN_PAGE = 4;
+/**
+ * While the state fits the cache, only checkpoints write pages. So that writes hardly suffer, one
+ * begins this long after the last for each of its pages. That is some 40 times the cost of a page.
+ */
+const SPACING_MS_PER_PAGE = 1;
+/** A start after a crash replays what a node has written in this time. */
+const SPACING_MS_MAX = 30_000;
 /** A state that is larger than the cache writes its pages anyway. It waits for this many. */
 const DUE_PAGES = 2_048;
 /** A node that is idle or stops writes one after this much. A smaller replay takes less time. */
@@ -59,6 +64,8 @@ export class Checkpoints {
   #work: number;
   #seen = { work: 0, pages: 0, atMs: 0 };
   #notBeforeMs = 0;
+  /** When the last checkpoint began, or else the first turn. */
+  #beganMs: number | undefined;
 
   /** @param carriedAt - Returns what the checkpoint at the last committed entry carries. */
   constructor(store: Store, paged: NonNullable<Store["paged"]>, carriedAt: (at: Seqno) => Uint8Array) {
@@ -82,12 +89,12 @@ export class Checkpoints {
     return this.#hasNews && (hasNewIndexes || this.#work + PAGE_WORK * replacedPages >= least);
   }
 
-  /** Whether even a busy node should write one. */
+  /** Whether even a busy node should write one, unless the last one is too recent. */
   get isDue(): boolean {
-    const { cache, unwrittenPages, replacedPages } = this.#paged;
+    const { fitsCache, replacedPages } = this.#paged;
     if (!this.#hasNews) return false;
-    if (cache.stateBytes > cache.bytesMax && replacedPages >= this.#scale * DUE_PAGES) return true;
-    return this.#work >= Math.max(this.#scale * DUE_WORK, WORK_PER_UNWRITTEN_PAGE * unwrittenPages);
+    if (!fitsCache && replacedPages >= this.#scale * DUE_PAGES) return true;
+    return this.#work >= this.#scale * DUE_WORK;
   }
 
   /** When `handleTurn` has something to do, even if nothing else happens. */
@@ -108,7 +115,9 @@ export class Checkpoints {
     const pages = this.#paged.replacedPages;
     const steps = 1 + Math.min(TURN_STEPS_MAX, Math.max(0, pages - this.#seen.pages) / PAGES_PER_STEP);
     if (this.#work !== this.#seen.work) this.#seen = { work: this.#work, pages, atMs: nowMs };
-    if (this.#running === undefined && nowMs >= this.#notBeforeMs && (this.dueMs <= nowMs || this.isDue))
+    this.#beganMs ??= nowMs;
+    const mayBegin = this.#running === undefined && nowMs >= this.#notBeforeMs;
+    if (mayBegin && (this.dueMs <= nowMs || (nowMs >= this.#beganMs + this.#spacingMs && this.isDue)))
       this.#begin(nowMs);
     return this.#step(steps, nowMs);
   }
@@ -132,6 +141,11 @@ export class Checkpoints {
     return this.#store.committedSeqno > this.#last;
   }
 
+  get #spacingMs(): number {
+    const { fitsCache, unwrittenPages } = this.#paged;
+    return fitsCache ? Math.min(SPACING_MS_MAX, SPACING_MS_PER_PAGE * unwrittenPages) : 0;
+  }
+
   #begin(nowMs: number): void {
     const at = this.#store.committedSeqno;
     // A ledger with too many views for a snapshot gets no checkpoint either.
@@ -142,6 +156,7 @@ export class Checkpoints {
     }
     this.#running = { seqno: at, steps: this.#paged.checkpoint(at, carried), work: this.#work, next: {} };
     this.#work = 0;
+    this.#beganMs = nowMs;
   }
 
   #step(count: number, nowMs: number): Seqno | undefined {

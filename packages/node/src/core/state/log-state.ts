@@ -195,7 +195,7 @@ export class LogState {
   }
 
   /**
-   * The store keeps this state until somebody calls `release`. It must have no page file.
+   * The store keeps this state until somebody calls `release`. With a page file, ask `canKeep`.
    * @param seqno - The last committed entry.
    * @returns the content of a snapshot at that entry.
    */
