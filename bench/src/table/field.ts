@@ -1,5 +1,5 @@
 /**
- * The two contestants, each with three servers and a load generator. Only one is under load at a
+ * The two contestants, each with three servers and a load generator. Only one is measured at a
  * time. The other keeps running, because a service that is frozen holds an election afterwards.
  */
 import { join } from "node:path";
@@ -70,20 +70,22 @@ export class Field {
 
   /** Fills every service until it holds so many keys. */
   async fill(keys: number): Promise<void> {
-    for (const { generator } of this.#contestants.values()) await generator.fill(this.#keys, keys);
+    await Promise.all([...this.#contestants.values()].map(({ generator }) => generator.fill(this.#keys, keys)));
     this.#keys = Math.max(this.#keys, keys);
+  }
+
+  /**
+   * Loads all services at the same time. One that had to wait for the other's warm-up would be
+   * slower afterwards, even with the same code.
+   */
+  async warmUp(load: Load): Promise<void> {
+    const contestants = await Promise.all(this.names.map((name) => this.#atPrimary(name, load)));
+    await Promise.all(contestants.map(({ generator }) => generator.run(load)));
   }
 
   /** Runs a load over one connection to the primary. */
   async run(name: ContestantName, load: Load): Promise<LoadResult> {
-    const contestant = this.#contestant(name);
-    const { servers, generator } = contestant;
-    const primary = await servers.primary();
-    if (contestant.connectedTo !== primary) {
-      await generator.connect({ ...servers.target, urls: servers.target.urls.slice(primary, primary + 1) });
-      await generator.run({ ...load, ms: 0, operations: 1 });
-      contestant.connectedTo = primary;
-    }
+    const { servers, generator } = await this.#atPrimary(name, load);
     await this.#untilIdle();
     return measureLoad(generator, servers.pids, load);
   }
@@ -109,6 +111,18 @@ export class Field {
     const { worstMs } = await running;
     await servers.revive(primary);
     return { worstMs };
+  }
+
+  async #atPrimary(name: ContestantName, load: Load): Promise<Contestant> {
+    const contestant = this.#contestant(name);
+    const { servers, generator } = contestant;
+    const primary = await servers.primary();
+    if (contestant.connectedTo !== primary) {
+      await generator.connect({ ...servers.target, urls: servers.target.urls.slice(primary, primary + 1) });
+      await generator.run({ ...load, ms: 0, operations: 1 });
+      contestant.connectedTo = primary;
+    }
+    return contestant;
   }
 
   /** A service that still writes a snapshot would take processor time from the next contestant. */

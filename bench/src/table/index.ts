@@ -40,7 +40,7 @@ export async function benchTable(options: TableOptions, tell: (row: Row) => void
     await Field.with({ peer, curve }, async (field) => {
       await field.fill(SMALL.keys);
       const operations = chosen[0]?.isLukewarm ? 1 : (quick ? QUICK : FULL).warmUp;
-      for (const name of field.names) await field.run(name, { ...SMALL, inFlight: 64, ms: 0, operations });
+      await field.warmUp({ ...SMALL, inFlight: 64, ms: 0, operations });
       for (const line of chosen) {
         const row = await measure(field, line, options);
         rows.push(row);
@@ -69,7 +69,7 @@ async function measure(field: Field, line: Line, options: TableOptions): Promise
   }
   await field.fill(load.keys);
   // Some code runs only once for each commit or each read, and has hardly run so far.
-  for (const name of field.names) await field.run(name, { ...load, operations: warmUp / 5 });
+  await field.warmUp({ ...load, operations: warmUp / 5 });
   const row = rowOf(line, await Rounds.cold(field.names, rounds, (name) => field.run(name, load)), DETAILS);
   if (options.profile !== undefined) {
     const run = () => field.run("Sealane", { ...load, operations: PROFILED_OPERATIONS });
