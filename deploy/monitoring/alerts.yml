@@ -215,8 +215,8 @@ groups:
         annotations:
           summary: Node {{ $labels.instance }} has found a damaged file or a wrong index.
           action: >-
-            The log of the node names it. Keep pages.cache, stop the node, and put a damaged file back
-            from a backup or another node.
+            The log of the node names it. Copy the node's whole directory before you repair a file, and
+            follow "Give it memory and room" in docs/operations.md.
       - alert: SealaneIssuerFails
         expr: max by (job, namespace, service, issuer) (sealane_issuer_failing) == 1
         for: 5m

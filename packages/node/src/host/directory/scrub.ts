@@ -13,7 +13,7 @@ import type { Leaf } from "@sealane/ledger/backup";
 import { type FileLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { EarlierChunk } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
-import { errorMessage, seqno } from "@sealane/wire";
+import { seqno } from "@sealane/wire";
 import { type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
 import { type Paced, pacer } from "./pace.js";
@@ -135,6 +135,7 @@ async function checkSnapshot({ suite, dataDir, keyring }: Scrubbed, name: Snapsh
 
 function damaged(path: string, error: unknown): unknown {
   if (!(error instanceof LedgerError) || error.code === "storage-failed") return error;
-  const advice = `Keep ${PAGES_FILE}, put the file back from a backup or another node, and run "sealane ledger verify"`;
-  return new LedgerError("corrupt", `${path} is damaged (${errorMessage(error)}). ${advice}`);
+  // The node still appends to its last chunk, so a copy of that lacks confirmed writes.
+  const advice = `Copy the whole folder, with ${PAGES_FILE}, before you repair it from a backup. Never put a shorter file in its place`;
+  return new LedgerError("corrupt", `${path} is damaged. ${advice}. The check says: ${error.message}`);
 }
