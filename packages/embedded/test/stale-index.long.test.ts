@@ -58,6 +58,15 @@ test("a ledger finds the one entry that has moved, says so, and mends the index 
   expect(await counts((await watched(folder)).ledger)).toEqual([1, SHIPS - 1 + added]);
 });
 
+test("a start whose sample finds the change says so too", async () => {
+  const { folder, ledger } = await changedTo(() => "Oslo");
+  await ledger.close();
+  portOf = () => "Riga";
+  const next = await watched(folder);
+  expect(next.said).toEqual([expect.stringMatching(/their `version` has not/)]);
+  expect(await next.ledger.call("GET /ports/Riga")).toBe(SHIPS);
+});
+
 test("an index that depends on more than its entry is derived again only once", async () => {
   let calls = 0;
   const { said, ledger } = await changedTo(() => `port ${calls++}`);

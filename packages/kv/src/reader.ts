@@ -101,7 +101,8 @@ export class TypedReader<K, V, I = unknown> {
    * The entries of the map in the order of an index. Each comes with what the index sorts by, and
    * with its key. Both together are also the keys of the range. The loop may change the map.
    * @throws {KvError} `no-index` when the store was made without this map. `malformed` while the
-   * map has an older entry that this index cannot take, because the search could miss it.
+   * map has an older entry that this index cannot take, because the search could miss it. Also if
+   * it meets an entry that has moved, although the `version` of the index has not changed.
    * @example
    * const page = [...reader.map(ships).entriesBy("port", { prefix: ["Hamburg"], limit: 50 })];
    * const last = page.at(-1)?.[0]; // such as ["Hamburg", "Vega"]
@@ -114,11 +115,19 @@ export class TypedReader<K, V, I = unknown> {
     const { key, name, indexes } = this.handle;
     const map = this.#reader.indexes.nameOfComplete(this.#reader, name, index);
     if (indexes === undefined) return;
-    const places = tuple<readonly [I[Name], K]>(indexes[index].key, key);
+    const { key: sorted, of, version } = indexes[index];
+    const places = tuple<readonly [I[Name], K]>(sorted, key);
     for (const [place] of this.#reader.entries(map, encodeRange(places, range))) {
       const at = places.decode(place);
       const value = this.get(at[1]);
-      if (value !== undefined) yield [at, value];
+      if (value === undefined) continue;
+      if (version !== undefined) {
+        // An index by owner must not show the entry of another owner.
+        const by = of(value, at[1]);
+        if (by === undefined || !equalBytes(places.encode([by, at[1]]), place))
+          throw new KvError("malformed", `the index ${index} of map ${name} has changed: give it a new version`);
+      }
+      yield [at, value];
     }
   }
 }

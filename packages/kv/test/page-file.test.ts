@@ -294,7 +294,7 @@ describe("an index in a checkpoint", () => {
   test("with a version is not read until that changes, or a sample shows that it should have", () => {
     const world = large(inVersion(1, moving("none")));
     expect(world.restart([inVersion(1, moving("none"))])).toEqual([]);
-    expect(world.restart([inVersion(1, (text) => `0${text}`)])).toEqual(["derive notes"]);
+    expect(world.restart([inVersion(1, (text) => `0${text}`)])).toEqual(["stale notes", "derive notes"]);
     const second = inVersion(2, moving("1077"));
     expect([world.restart([second]), movedIn(world, second)]).toEqual([["derive notes"], ["key 77"]]);
   });
@@ -309,6 +309,14 @@ describe("an index in a checkpoint", () => {
     const handle = map("notes", { key: utf8Text, value: json((text) => text), indexes });
     const { store } = large(handle);
     of = later;
+    const search = () => [
+      ...store
+        .begin()
+        .map(handle)
+        .entriesBy("start", { prefix: ["1077"] }),
+    ];
+    if (stale === undefined) expect(search()).toHaveLength(1);
+    else expect(search).toThrow(expect.objectContaining({ code: "malformed" }));
     const steps = store.paged.findStaleIndex(store.read("latest"));
     let step = steps.next();
     for (let count = 100; !step.done; step = steps.next(), count++) {

@@ -31,7 +31,8 @@ type Entry = Pick<WalkedEntry, "key" | "value">;
 /** A start goes through every entry of this map, which can take long. */
 export interface IndexWork {
   readonly map: string;
-  readonly type: "compare" | "derive";
+  /** `stale` comes once before `derive`, if only a version had vouched for the wrong indexes. */
+  readonly type: "compare" | "stale" | "derive";
 }
 
 /** The indexes of one map. */
@@ -66,6 +67,7 @@ export function* adoptIndexes(
     if (changedAt !== lastChange || (declared.get(map) ?? definition) !== definition) continue;
     const isSampled = size > COMPARED_MAX && maps.indexes.vouchedBy(map) !== "nothing";
     if (!declared.has(map) || (isSampled ? samplesFit(maps, map, random) : yield* allFit(maps, map))) kept.push(each);
+    else if (maps.indexes.vouchedBy(map) === "version") yield { map, type: "stale" };
   }
   const isKept = (map: string | undefined): boolean => kept.some((each) => each.map === map);
   const changes = maps.pages.begin();

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
-import { type Checkpoint, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
+import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
 import {
   type FoundLedger,
@@ -199,16 +199,17 @@ async function startAt(
   const entry = isHeld ? await found.entryAt(checkpoint.seqno) : undefined;
   const indexes = checkpoint.indexes.filter(({ map }) => map !== staleMap);
   const steps = restart.handleCheckpoint({ ...checkpoint, indexes }, entry);
-  if (staleMap !== undefined)
-    observer?.({ type: "rebuilding", map: staleMap, why: INDEX_REASONS.stale, atMs: nowMs() });
+  const told = new Set<string>();
+  function tell({ map, type }: IndexWork): void {
+    if (told.has(`${type} ${map}`) || told.has(`stale ${map}`)) return;
+    told.add(`${type} ${map}`);
+    observer?.({ type: "rebuilding", map, why: INDEX_REASONS[type], atMs: nowMs() });
+  }
+  if (staleMap !== undefined) tell({ map: staleMap, type: "stale" });
   const beganMs = nowMs();
-  for (let told: string | undefined, step = steps.next(); ; step = steps.next()) {
+  for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
-    const { map, type } = step.value;
-    if (map !== staleMap && `${type} ${map}` !== told && nowMs() - beganMs >= TOLD_INDEX_MS) {
-      observer?.({ type: "rebuilding", map, why: INDEX_REASONS[type], atMs: nowMs() });
-      told = `${type} ${map}`;
-    }
+    if (step.value.type === "stale" || nowMs() - beganMs >= TOLD_INDEX_MS) tell(step.value);
     await setImmediate();
     signal?.throwIfAborted();
   }
