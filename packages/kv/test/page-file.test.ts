@@ -320,9 +320,13 @@ describe("an index in a checkpoint", () => {
     const steps = store.paged.findStaleIndex(store.read("latest"));
     let step = steps.next();
     for (let count = 100; !step.done; step = steps.next(), count++) {
+      expect(count).toBeLessThan(20_000);
+      if (count % 50 !== 0) continue;
       const tx = store.begin();
       tx.map(handle).delete(`key ${count}`);
-      tx.map(handle).put(`key ${7 * count}`, `${3 * count}x`);
+      tx.map(handle).put(`key ${7 * count + 1}`, `${3 * count}x`);
+      // The map grows at its end as fast as it is checked.
+      for (let at = count; at < count + 50; at++) tx.map(handle).put(`late ${1e6 + at}`, "z");
       store.apply(tx.writeSet(), { view: view(2), seqno: seqno(store.lastSeqno + 1) });
       store.compact(store.lastSeqno);
     }

@@ -23,9 +23,6 @@ const SAMPLE_ENTRIES = 64;
 /** Deriving this many entries takes some milliseconds. */
 const STEP_ENTRIES = 256;
 
-/** Checking this many entries takes about a millisecond, if each needs a page from the file. */
-const CHECKED_STEP_ENTRIES = 32;
-
 type Entry = Pick<WalkedEntry, "key" | "value">;
 
 /** A start goes through every entry of this map, which can take long. */
@@ -91,8 +88,8 @@ export function* adoptIndexes(
 }
 
 /**
- * Checks every entry of the indexes that only a version vouches for. The store may change at each
- * pause. It begins at random entries, so that short processes cover all of them between them.
+ * Checks every entry of the indexes that only a version vouches for. It pauses after each one, and
+ * the store may change then. It begins at random entries, because a process may end before it does.
  * @returns the first map whose indexes do not fit it.
  */
 export function* findStaleIndex(
@@ -104,14 +101,16 @@ export function* findStaleIndex(
     (name) => maps.indexes.vouchedBy(ownerOfIndex(name) ?? name) === "version",
   );
   trees.push(...trees.splice(0, trees.length === 0 ? 0 : random(trees.length)));
-  let count = 0;
   for (const name of trees) {
     const root = maps.latest.get(name)?.root;
-    const middle = root && anyEntryIn(maps.pages, root, random).key;
-    for (const range of middle === undefined ? [] : [{ gte: middle }, { lt: middle }]) {
+    // A log may grow faster than this check, so it ends at the key that is the last one now.
+    const [[last] = []] = latest.entries(name, { reverse: true, limit: 1 });
+    if (root === undefined || last === undefined) continue;
+    const middle = anyEntryIn(maps.pages, root, random).key;
+    for (const range of [{ gte: middle, lte: last }, { lt: middle }]) {
       for (const [key, value] of latest.entries(name, range)) {
         if (!fits(maps, name, { key, value })) return ownerOfIndex(name) ?? name;
-        if (++count % CHECKED_STEP_ENTRIES === 0) yield;
+        yield;
       }
     }
   }

@@ -6,6 +6,7 @@
  * A node that finds damage says so and continues, because its state may be the last good copy.
  */
 import { join } from "node:path";
+import { performance } from "node:perf_hooks";
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
@@ -21,6 +22,8 @@ import { PAGES_FILE } from "./page-storage.js";
 
 /** The check of this many bytes takes some milliseconds at most. */
 const READ_BYTES = 128 * 1024;
+/** Indexes are checked for this long at a time, because an entry may have any size. */
+const INDEX_STEP_MS = 2;
 
 /** What a start has skipped. */
 export interface Unread {
@@ -87,8 +90,11 @@ export async function scrubIndexes(store: Store, signal: AbortSignal): Promise<s
   for (const steps = store.paged?.findStaleIndex(store.read("latest")); ; ) {
     await paced(async () => {});
     signal.throwIfAborted(); // Another core may have the page file by now.
-    const step = steps?.next();
-    if (step?.done !== false) return step?.value;
+    const endMs = performance.now() + INDEX_STEP_MS;
+    do {
+      const step = steps?.next();
+      if (step?.done !== false) return step?.value;
+    } while (performance.now() < endMs);
   }
 }
 
