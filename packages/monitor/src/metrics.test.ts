@@ -19,6 +19,8 @@ const READING = {
   },
   vitals: {
     ...{ queues: [{ name: "writes", length: 1, limit: 2 }], behind: new Map([["b", 1]]), clockAheadMs: 0 },
+    cache: { stateBytes: 50, bytes: 30, bytesMax: 40, reads: 7, writes: 9 },
+    hasScrubFailed: true,
     past: {
       late: [{ id: "b", entries: 1, gainPerSecond: 0 }],
       nodes: [
@@ -39,6 +41,17 @@ test("the metrics say which entries the node has, and which the nodes that answe
     "sealane_first_seqno 40",
     "sealane_first_on_disk_seqno 90",
     "sealane_service_first_seqno 20",
+  ]);
+});
+
+test("the metrics show the cache, and a scrub that has failed", async () => {
+  expect((await new Metrics().text(READING)).match(/^sealane_(state_bytes|cache_|scrub_).*$/gm)).toEqual([
+    "sealane_state_bytes 50",
+    "sealane_cache_bytes 30",
+    "sealane_cache_limit_bytes 40",
+    "sealane_cache_page_reads 7",
+    "sealane_cache_page_writes 9",
+    "sealane_scrub_failed 1",
   ]);
 });
 
