@@ -1,5 +1,18 @@
 /** The state of a folder is larger than its cache, and things happen to `pages.cache`. */
-import { cp, mkdir, open as openFile, readdir, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
+import fs from "node:fs";
+import {
+  cp,
+  mkdir,
+  open as openFile,
+  readdir,
+  readFile,
+  rename,
+  rm,
+  stat,
+  truncate,
+  writeFile,
+} from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { startEmbeddedNode } from "@sealane/node/embedded";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -80,7 +93,50 @@ test.each(FAULTS)("a page file that is %s is built again, and the node says so",
   const folder = await fill(await newFolder(), 1);
   await damage(pagesIn(folder));
   expect(await reopen(folder, 1)).toEqual([expect.stringMatching(words)]);
+  expect((await readdir(folder)).filter((name) => name.startsWith("pages"))).toEqual(["pages.cache"]);
   expect(await reopen(folder, 1)).toEqual([]);
+});
+
+/** @param share - Where in the ledger the damage is. */
+async function withDamagedChunk(share) {
+  const folder = await fill(await fill(await newFolder(), 1), 2);
+  const chunk = join(folder, "ledger", (await readdir(join(folder, "ledger"))).sort()[0]);
+  await overwrite(chunk, Math.floor(share * (await stat(chunk)).size), Buffer.alloc(8));
+  return folder;
+}
+
+test("a start that has written new pages, and then meets a damaged entry, keeps the old ones", async () => {
+  const folder = await withDamagedChunk(0.7);
+  const heads = (await readFile(pagesIn(folder))).subarray(0, 8_192);
+  await overwrite(pagesIn(folder), 0, Buffer.alloc(heads.length, 7));
+  for (let count = 0; count < 2; count++) await expect(watched(folder)).rejects.toMatchObject({ code: "fault" });
+
+  await rename(`${pagesIn(folder)}.old`, pagesIn(folder));
+  await overwrite(pagesIn(folder), 0, heads);
+  await reopen(folder, 2);
+});
+
+test.each([0.05, 0.7])("an open folder keeps a damaged page file if its ledger is damaged at %d", async (share) => {
+  const folder = await withDamagedChunk(share);
+  const { ledger } = await watched(folder);
+  const { size } = await stat(pagesIn(folder));
+  await overwrite(pagesIn(folder), 8_192, Buffer.alloc(size, 7));
+  await expect(expectRound(ledger, 2)).rejects.toMatchObject({ code: "storage-failed" });
+  await ledger.close();
+  expect((await readFile(`${pagesIn(folder)}.old`)).includes(Buffer.alloc(4_096, 7))).toBe(true);
+});
+
+test("the old page file gives way if the disk has room for only one", async () => {
+  const folder = await fill(await newFolder(), 1);
+  await overwrite(pagesIn(folder), 0, Buffer.alloc(8_192, 7));
+  const { statfsSync } = fs;
+  fs.statfsSync = (path) => ({ ...statfsSync(path), ...(fs.existsSync(`${pagesIn(path)}.old`) && { bavail: 0 }) });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    fs.statfsSync = statfsSync;
+    syncBuiltinESMExports();
+  });
+  expect(await reopen(folder, 1)).toEqual([expect.stringMatching(/damaged, or belongs to another node/)]);
 });
 
 test("an older page file catches up, and one of a later or another history is built again", async () => {

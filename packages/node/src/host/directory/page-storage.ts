@@ -4,6 +4,9 @@
  * the disk, and does so on another thread.
  *
  * The file is made by the first write, so a small ledger has none.
+ *
+ * A file that has to be built again stays as `pages.cache.old` until that has worked. If the ledger
+ * is damaged too, that file has the only copy of some values.
  */
 import * as fs from "node:fs";
 import { join } from "node:path";
@@ -16,6 +19,8 @@ import type { DataDir } from "./data-dir.js";
 import { reserveOf } from "./room.js";
 
 export const PAGES_FILE = "pages.cache";
+const OLD_FILE = `${PAGES_FILE}.old`;
+const NO_ROOM = /^(ENOSPC|EDQUOT)$/;
 const KEY_LABEL = utf8("sealane page file");
 const WRITE = `write ${PAGES_FILE}, so its state takes more memory and its next start more time`;
 /** The file grows by this much between two looks at the free room. */
@@ -35,6 +40,7 @@ export class NodePages implements PageStorage {
   onLoss: () => void = () => {};
   readonly #dataDir: DataDir;
   readonly #path: string;
+  readonly #oldPath: string;
   readonly #problems: Problems;
   readonly #buffer = new Uint8Array(BUFFER_BYTES);
   #descriptor: number | undefined;
@@ -51,6 +57,7 @@ export class NodePages implements PageStorage {
   constructor(dataDir: DataDir, suite: CryptoSuite, nodeKey: PrivateKey, cacheBytes: number, problems: Problems) {
     this.#dataDir = dataDir;
     this.#path = join(dataDir.path, PAGES_FILE);
+    this.#oldPath = join(dataDir.path, OLD_FILE);
     this.#problems = problems;
     this.cacheBytes = cacheBytes;
     const secret = suite.exportPrivateKey(nodeKey);
@@ -77,12 +84,14 @@ export class NodePages implements PageStorage {
     if (this.#isClosed || this.#isTaken) return false;
     try {
       const length = parts.reduce((sum, part) => sum + part.length, 0);
-      if (this.#isDiscarded) this.#remove();
+      if (this.#isDiscarded) this.#setAside();
       if (position + length > this.#allowedBytes) this.#requireRoom(position + length);
       const descriptor = this.#openExisting() ?? this.#create();
-      if (fs.writevSync(descriptor, parts, position) < length) throw new Error("the disk has taken only a part");
+      if (fs.writevSync(descriptor, parts, position) < length) throw noRoom("the disk has taken only a part");
       return true;
     } catch (cause) {
+      // Without that room, the whole state would have to fit into the memory.
+      if (NO_ROOM.test(errorCode(cause) ?? "") && this.#removeOld()) return this.write(position, parts);
       this.#problems.failed(WRITE, cause);
       return false;
     }
@@ -111,11 +120,8 @@ export class NodePages implements PageStorage {
 
   /** Call this when the node has accepted its other files. */
   removeIfDiscarded(): void {
-    try {
-      if (this.#isDiscarded && !this.#isTaken) this.#remove();
-    } catch (cause) {
-      this.#problems.failed(WRITE, cause);
-    }
+    this.#setAsideIfDiscarded();
+    this.#removeOld();
   }
 
   /** @returns false if the disk has failed. Do not close the file meanwhile. */
@@ -136,7 +142,7 @@ export class NodePages implements PageStorage {
   /** Another process may have the directory afterwards, so every later read and write fails. */
   close(): void {
     this.#isDiscarded = this.lost !== undefined;
-    this.removeIfDiscarded();
+    this.#setAsideIfDiscarded();
     this.#isClosed = true;
     const descriptor = this.#descriptor;
     this.#descriptor = undefined;
@@ -160,19 +166,42 @@ export class NodePages implements PageStorage {
     return this.#descriptor;
   }
 
-  #remove(): void {
+  #setAsideIfDiscarded(): void {
+    try {
+      if (this.#isDiscarded && !this.#isTaken) this.#setAside();
+    } catch (cause) {
+      this.#problems.failed(WRITE, cause);
+    }
+  }
+
+  #setAside(): void {
     if (this.#descriptor !== undefined) fs.closeSync(this.#descriptor);
     this.#descriptor = undefined;
     this.#allowedBytes = 0;
-    fs.rmSync(this.#path, { force: true });
+    const isFile = fs.statSync(this.#path, { throwIfNoEntry: false })?.isFile() === true;
+    // Beside an old file, this one is only the beginning of its replacement.
+    if (isFile && !fs.existsSync(this.#oldPath)) fs.renameSync(this.#path, this.#oldPath);
+    else fs.rmSync(this.#path, { force: true });
     this.#isDiscarded = false;
+  }
+
+  /** @returns whether it has removed a file. */
+  #removeOld(): boolean {
+    if (this.#isTaken || !fs.existsSync(this.#oldPath)) return false;
+    try {
+      fs.rmSync(this.#oldPath);
+      return true;
+    } catch (cause) {
+      this.#problems.failed(`remove ${OLD_FILE}`, cause);
+      return false;
+    }
   }
 
   /** The reserve of the disk belongs to the ledger. */
   #requireRoom(end: number): void {
     const { bavail, blocks, bsize } = roomAt(this.#dataDir.path);
     const space = { freeBytes: bavail * bsize, sizeBytes: blocks * bsize };
-    if (space.freeBytes < reserveOf(space)) throw new Error("the disk is nearly full");
+    if (space.freeBytes < reserveOf(space)) throw noRoom("the disk is nearly full");
     this.#allowedBytes = end + GROWTH_BYTES;
   }
 }
@@ -181,6 +210,10 @@ export class NodePages implements PageStorage {
 export function unlessLostPage(error: unknown): undefined {
   if (error instanceof LostPageError) return undefined;
   throw error;
+}
+
+function noRoom(message: string): Error {
+  return Object.assign(new Error(message), { code: "ENOSPC" });
 }
 
 /** A disk that cannot be measured counts as empty. `Room` tells the operator. */
