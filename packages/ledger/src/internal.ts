@@ -1,5 +1,6 @@
 /** Entry point `@sealane/ledger/internal`: what only sibling packages need. It may change. */
 export { lastCheckpoint } from "./backup/place.js";
+export { unreadableEnd } from "./backup/torn-end.js";
 export { EarlierChunk } from "./chunks/earlier-chunk.js";
 export { holding } from "./chunks/ledger-source.js";
 export { SNAPSHOT_RANKING, snapshotStepsInParts } from "./snapshot/encode-snapshot.js";

@@ -75,7 +75,9 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean): Pr
   const advice = "The recovery may refuse it. Use another node, or restore a backup";
   if (!result.ok) throw new CliError(`the ledger is damaged: ${result.at.file}: ${result.message}. ${advice}`);
   if (commitSeqno > (result.lastSigned?.seqno ?? 0))
-    throw new CliError(`the node has noted the commit of entry ${commitSeqno}, but its ledger ends before. ${advice}`);
+    throw new CliError(
+      `the node has noted the commit of entry ${commitSeqno}, but its ledger ends before, or is damaged. ${advice}`,
+    );
 }
 
 /** A recovery reads no archive. */

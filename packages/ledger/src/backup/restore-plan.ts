@@ -35,7 +35,10 @@ export async function planRestore(place: Pick<BackupPlace, "files">, to?: TxId):
   const { contents, torn, refusal } = await readablePart(place);
   if (to === undefined && refusal !== undefined) throw refusal;
   const chunks = orderChunks(await contents.ledger.files());
-  const damage = torn === undefined ? refusal?.message : `${torn} ends with zeros, as after a power failure`;
+  const damage =
+    torn === undefined
+      ? refusal?.message
+      : `${torn} has zeros in place of entries, as after a power failure or with a bad sector`;
   const plan = { ...(damage !== undefined && { damage }), ...(await endOf(chunks, to)) };
   const start = chunks[0]?.first ?? 1;
   const isBase = ({ seqno, evidenceSeqno }: SnapshotName): boolean =>

@@ -1,10 +1,9 @@
 /** Opens what a restore reads: a backup, or the directory of a node that cannot start any more. */
 import { openChunkName } from "../chunks/chunk-name.js";
-import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
+import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
 import { LedgerError } from "../errors.js";
-import { CHUNK_HEADER_BYTES } from "../limits.js";
 import { entriesBefore, firstEntries } from "./committed-part.js";
 import {
   type BackupContents,
@@ -15,7 +14,7 @@ import {
   readNames,
   renamed,
 } from "./place.js";
-import { beforeLostSector } from "./torn-end.js";
+import { beforeLostSector, isOpen } from "./torn-end.js";
 
 /**
  * The ledger of a node counts up to its last signature, as in a recovery. A backup has only
@@ -56,10 +55,6 @@ export async function readablePart(place: Pick<BackupPlace, "files">): Promise<R
     if (!(refusal instanceof LedgerError)) throw refusal;
     return { contents: withFiles(chunks.map((chunk) => chunk.file)), refusal };
   }
-}
-
-async function isOpen({ file, last }: ChunkFile): Promise<boolean> {
-  return last === undefined && tableOffsetIn(await file.read(0, CHUNK_HEADER_BYTES)) === 0;
 }
 
 /** A finished chunk ends with a signature. Its name shows that only once it is committed. */

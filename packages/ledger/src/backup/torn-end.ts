@@ -3,12 +3,12 @@
  * that were not synced then read as zeros. A node finds them with its secrets. This needs none, so
  * it takes an entry for torn only if no whole entry can have such zeros.
  */
-import type { ChunkFile } from "../chunks/chunk-walk.js";
-import type { LedgerFile } from "../chunks/ledger-source.js";
+import { type ChunkFile, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
+import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
 import { LedgerError } from "../errors.js";
 import { scanOpenChunk } from "../files/repair.js";
-import { IV_OFFSET, PUBLIC_LENGTH_OFFSET, PUBLIC_OFFSET } from "../limits.js";
+import { CHUNK_HEADER_BYTES, IV_OFFSET, PUBLIC_LENGTH_OFFSET, PUBLIC_OFFSET } from "../limits.js";
 
 /** Neither a ciphertext nor a signature has this many zeros in a row. A public value may. */
 const ZEROS_MIN = 128;
@@ -34,6 +34,23 @@ export async function beforeLostSector({ file, first }: ChunkFile): Promise<Ledg
     size: end,
     read: (offset, length) => file.read(offset, Math.max(0, Math.min(length, end - offset))),
   };
+}
+
+/** @returns the name of the open chunk, if it has bytes that may hide entries from its readers. */
+export async function unreadableEnd(ledger: LedgerSource): Promise<string | undefined> {
+  const final = orderChunks(await ledger.files()).at(-1);
+  if (final === undefined || !(await isOpen(final))) return undefined;
+  try {
+    const scan = await scanOpenChunk(final.file, { first: final.first, durable: 0, isIntact: () => true });
+    return scan.mayBeDamaged ? final.name : undefined;
+  } catch (error) {
+    if (error instanceof LedgerError) return final.name;
+    throw error;
+  }
+}
+
+export async function isOpen({ file, last }: ChunkFile): Promise<boolean> {
+  return last === undefined && tableOffsetIn(await file.read(0, CHUNK_HEADER_BYTES)) === 0;
 }
 
 async function isCutShort(file: LedgerFile, offset: number, seqno: number): Promise<boolean> {

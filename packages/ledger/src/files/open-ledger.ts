@@ -64,6 +64,8 @@ export interface FoundLedger {
   readonly firstSeqno: Seqno;
   /** The last entry that the repair keeps. It is before the first one if there are no entries. */
   readonly lastSeqno: Seqno;
+  /** @internal Whether the repair may remove damaged entries, and not only unfinished ones. */
+  readonly mayBeDamaged: boolean;
   /** The entries from seqno `from` on. */
   entriesFrom(from: Seqno): AsyncIterable<Uint8Array>;
   /** @internal One of its entries. */
@@ -144,6 +146,7 @@ export async function inspectLedger(
   return {
     firstSeqno,
     lastSeqno,
+    mayBeDamaged: found.at(-1)?.mayBeDamaged ?? false,
     entriesFrom: (from) => readFrom(reader, from, chunks.length === 0 ? seqno(0) : lastSeqno),
     entryAt: async (at) => (await reader.read(at, at))[0],
     open: () => guarded(OPEN, open),
@@ -157,6 +160,7 @@ interface FoundChunk {
   /** Undefined if the file has no whole entry. */
   readonly chunk: Chunk | undefined;
   readonly tornBytes?: number;
+  readonly mayBeDamaged?: boolean;
   readonly repair?: () => Promise<void>;
 }
 
@@ -216,7 +220,7 @@ async function findChunk(
       `${name.name} is an open chunk, but its name or a later file says that it is finished`,
     );
   const source: LedgerFile = { name: name.name, size, read: (position, length) => file.read(position, length) };
-  const { positions, end, ends } = await scanOpenChunk(source, { first: name.first, ...repair });
+  const { positions, end, ends, mayBeDamaged } = await scanOpenChunk(source, { first: name.first, ...repair });
   const chunk = new Chunk(context, { ...name, last: name.first + positions.count - 1, end, positions });
   if (positions.count === 0) {
     // A crash tore its header or its only entry.
@@ -224,11 +228,11 @@ async function findChunk(
       await chunk.remove();
       await context.disk.syncDirectory(context.directory);
     };
-    return { chunk: undefined, tornBytes: size, repair: remove };
+    return { chunk: undefined, tornBytes: size, mayBeDamaged, repair: remove };
   }
   const mend = async (): Promise<void> => {
     if (end < size) await chunk.cut();
     if (ends) await chunk.finish();
   };
-  return { chunk, tornBytes: size - end, repair: mend };
+  return { chunk, tornBytes: size - end, mayBeDamaged, repair: mend };
 }

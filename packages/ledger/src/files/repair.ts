@@ -13,6 +13,9 @@
  *
  * A crash cannot cause any other damage, and it cannot damage an entry up to `durable`. If there is
  * such damage, `scanOpenChunk` throws and the file stays as it is.
+ *
+ * A bad sector after `durable` looks exactly like one that was never written, although its entries
+ * may have been confirmed. So the scan says whether the end is more than an entry that is cut short.
  */
 import { type LedgerFile, WindowReader } from "../chunks/ledger-source.js";
 import { Positions } from "../chunks/positions.js";
@@ -29,6 +32,8 @@ interface OpenChunkScan {
   readonly end: number;
   /** Whether the last whole entry ends the chunk. */
   readonly ends: boolean;
+  /** Whether damage of durable entries would leave the same bytes after `end`. */
+  readonly mayBeDamaged: boolean;
 }
 
 interface ScanOptions {
@@ -49,15 +54,20 @@ export async function scanOpenChunk(
   const positions = new Positions();
   let end = CHUNK_HEADER_BYTES;
   let ends = false;
+  let mayBeDamaged = false;
   while (end < file.size && !ends) {
     const seqno = first + positions.count;
     const header = await readFrame(reader, file, end, seqno);
-    if (header === "torn") break;
+    if (header === "lost" || header === "short") {
+      mayBeDamaged = header === "lost" || hasFrameOf(seqno + 1, await reader.take(end, file.size - end));
+      break;
+    }
     if (header === "invalid") {
       if (await positions.isRemnantIn(file, end)) break;
       throw new LedgerError("corrupt", `${file.name} has no valid entry ${seqno} at offset ${end}`);
     }
-    if (seqno > durable && !isIntact(await reader.take(end, header.bytes))) break;
+    mayBeDamaged = seqno > durable && !isIntact(await reader.take(end, header.bytes));
+    if (mayBeDamaged) break;
     positions.push(end);
     end += header.bytes;
     ends = (header.flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
@@ -71,7 +81,20 @@ export async function scanOpenChunk(
       `${file.name} ends after entry ${last}, at offset ${end}, but entry ${durable} was durable`,
     );
   }
-  return { positions, end, ends };
+  return { positions, end, ends, mayBeDamaged };
+}
+
+/** An entry with a damaged length seems to be cut short, but the next entry lies within it. */
+function hasFrameOf(seqno: number, bytes: Uint8Array): boolean {
+  for (let start = 0; start + PUBLIC_OFFSET <= bytes.length; start++) {
+    const isCandidate = bytes[start + IV_OFFSET] === seqno % 256 && bytes[start] === bytes[0];
+    if (isCandidate && seqnoIn(bytes.subarray(start)) === BigInt(seqno)) return true;
+  }
+  return false;
+}
+
+function seqnoIn(frame: Uint8Array): bigint {
+  return new DataView(frame.buffer, frame.byteOffset, frame.byteLength).getBigUint64(IV_OFFSET, true);
 }
 
 async function readFrame(
@@ -79,18 +102,17 @@ async function readFrame(
   file: LedgerFile,
   offset: number,
   seqno: number,
-): Promise<EntryHeader | "torn" | "invalid"> {
-  if (file.size - offset < PUBLIC_OFFSET) return "torn";
+): Promise<EntryHeader | "short" | "lost" | "invalid"> {
+  if (file.size - offset < PUBLIC_OFFSET) return "short";
   const frame = await reader.take(offset, PUBLIC_OFFSET);
   try {
     const header = parseEntryHeader(frame);
-    if (header.bytes > file.size - offset) return "torn";
-    const data = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
-    if (data.getBigUint64(IV_OFFSET, true) === BigInt(seqno)) return header;
+    if (header.bytes > file.size - offset) return "short";
+    if (seqnoIn(frame) === BigInt(seqno)) return header;
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;
   }
-  return (await touchesLostSector(reader, file, offset)) ? "torn" : "invalid";
+  return (await touchesLostSector(reader, file, offset)) ? "lost" : "invalid";
 }
 
 /**

@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
 import { type BackedUp, type BackupSource, backUp, backupPlace } from "@sealane/ledger/backup";
-import { missingFromArchives } from "@sealane/ledger/files";
+import { ledgerDirectory, missingFromArchives } from "@sealane/ledger/files";
+import { unreadableEnd } from "@sealane/ledger/internal";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { errorMessage, seqno } from "@sealane/wire";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
@@ -123,6 +124,13 @@ async function problemsOf(dataDir: string, found: Omit<NodeBackedUp, "ok" | "pro
   if (leftOut !== undefined) {
     const what = `this run left out ${entries(leftOut)}, whose commit the node has not noted`;
     problems.push(`${what}. Confirmed writes may be among them. Back up again when the node runs and has a quorum`);
+  }
+  // A rollback in a running node can disturb one look.
+  const look = (): Promise<string | undefined> => unreadableEnd(ledgerDirectory(join(dataDir, "ledger")));
+  const unreadable = (await look()) && (await look());
+  if (unreadable !== undefined) {
+    const what = `${unreadable} has an unreadable part, and confirmed writes may be in it or after it`;
+    problems.push(`${what}. After a power failure, start the node and back up again. Otherwise check its disk`);
   }
   if (lacksState) {
     const what = "the node has no state.json, so this run cannot tell whether its ledger has lost entries";

@@ -1,6 +1,7 @@
-/** An embedded ledger has no log. So a program without an observer hears of its page file here. */
+/** An embedded ledger has no log. So a program without an observer hears of its files here. */
 import { safeText } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
+import { READ_END } from "./find-ledger.js";
 import { PAGES_FILE } from "./page-storage.js";
 
 /** @returns an observer that emits warnings of the process. */
@@ -12,8 +13,8 @@ export function pageWarnings(folder: string): (event: NodeEvent) => void {
       warn(`${what}, because ${event.why}. A large ledger takes minutes`);
     } else if (event.type === "snapshot-skipped") {
       warn(`opens without the snapshot ${event.name}: ${event.why}`);
-    } else if (event.type === "problem" && event.what.includes(PAGES_FILE) && event.why !== undefined) {
-      warn(`cannot ${event.what}: ${event.why}`);
+    } else if (event.type === "problem" && event.why !== undefined) {
+      if (event.what === READ_END || event.what.includes(PAGES_FILE)) warn(`cannot ${event.what}: ${event.why}`);
     }
   };
 }

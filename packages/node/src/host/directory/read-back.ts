@@ -2,20 +2,11 @@
  * Reads the files of a node that restarts. The core decides how it continues (`Restart`). Nothing
  * is repaired or removed until it has accepted all of them. Only the page file may change before.
  */
-import { join } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
-import {
-  type FoundLedger,
-  inspectLedger,
-  ledgerDirectory,
-  piecesOf,
-  SnapshotDirectory,
-  snapshotDirectory,
-  writeAtomically,
-} from "@sealane/ledger/files";
+import { type FoundLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorMessage, hex, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
@@ -31,11 +22,10 @@ import { RELEASE } from "../shared/release.js";
 import { finishSettingAside } from "./aside-chunks.js";
 import { CheckpointKeeper } from "./checkpoint-keeper.js";
 import type { DataDir } from "./data-dir.js";
+import { findLedger } from "./find-ledger.js";
 import type { NodePages } from "./page-storage.js";
 import { PieceDigests } from "./piece-digests.js";
-import { diskWith } from "./room.js";
 import type { Unread } from "./scrub.js";
-import { cannotUse } from "./small-files.js";
 import type { KnownSnapshot } from "./snapshot-store.js";
 
 /** A service has far fewer elections in its life, and can have 2^31. */
@@ -235,56 +225,6 @@ function checkView({ hardState: { view }, state: { ledger } }: Replay): void {
   if (view - ledger.lastView <= VIEWS_AHEAD_MAX) return;
   const what = `state.json names the view ${view}, but the ledger ends in the view ${ledger.lastView}`;
   throw new NodeError("fault", `${what}. Remove that file, and recover the service again.`);
-}
-
-/**
- * An entry that does not decrypt counts as torn, and the repair removes it with all later ones. But
- * a signature that covers it proves that it is whole, and that the node has the wrong secrets.
- */
-async function findLedger(
-  dataDir: DataDir,
-  suite: CryptoSuite,
-  decoder: Replay,
-  snapshots: readonly SnapshotName[],
-  neededFrom: number | undefined,
-): Promise<FoundLedger> {
-  const { ledgerPath, snapshotsPath, disk, attestation } = dataDir;
-  let allDecrypt = true;
-  const found = await inspectLedger(diskWith(dataDir), ledgerPath, {
-    tailBytesMax: 0, // the core has the latest entries in memory
-    durable: decoder.hardState.commitSeqno,
-    neededFrom,
-    isIntact: (entry) => {
-      allDecrypt &&= decoder.isIntact(entry);
-      return allDecrypt;
-    },
-    // This matters only for an empty ledger. The snapshot is verified later.
-    snapshot: seqno(snapshots.at(-1)?.seqno ?? 0),
-  });
-  if (allDecrypt) return found;
-  const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath, disk) } : {};
-  const { verifyLedger } = await import("./verifiers.js");
-  const result = await verifyLedger(ledgerDirectory(ledgerPath, disk), { suite, ...base });
-  if (!result.ok || (result.lastSigned?.seqno ?? 0) <= found.lastSeqno)
-    return { ...found, open: () => keepOpenChunk(dataDir).then(found.open) };
-  if (attestation !== undefined)
-    throw new NodeError("fault", "The secrets of the service do not open the ledger of this node. It is another one.");
-  const what = "The secrets in node.private.json do not open the ledger of this node";
-  const why = "The file is older than the ledger, or belongs to another service";
-  throw new NodeError("fault", `${what}. ${why}. Put the right files back, or let a new node join in its place.`);
-}
-
-/** Whole entries from another ledger look torn too. So their bytes are kept before the repair. */
-async function keepOpenChunk(dataDir: DataDir): Promise<void> {
-  const disk = diskWith(dataDir);
-  const files = await ledgerDirectory(dataDir.ledgerPath, disk).files();
-  for (const file of files.filter(({ name }) => /^ledger_\d+$/.test(name))) {
-    const path = join(dataDir.ledgerPath, file.name);
-    const copy = `${path}.${Date.now()}.ignored`;
-    await writeAtomically(copy, piecesOf(file), { disk, draft: `${path}.draft.ignored` }).catch((cause: unknown) => {
-      throw cannotUse(copy, "written", cause);
-    });
-  }
 }
 
 /**
