@@ -193,18 +193,10 @@ test("a program without an observer is warned of a new page file, and of damage 
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/builds pages.cache, because it is missing/), "Sealane"]]);
 
   const chunk = join(folder, "ledger", (await readdir(join(folder, "ledger"))).sort()[0]);
-  const backup = await readFile(chunk);
   await overwrite(chunk, 60_000, Buffer.alloc(8));
   const ledger = await opened(folder, { cacheBytes });
   await expect.poll(() => warn.mock.calls[1]?.[0]).toContain(`${chunk} is damaged`);
   await expectRound(ledger, 2);
-
-  // The manual's repair keeps what was written after the backup.
-  await ledger.close();
-  await fill(folder, 3);
-  await overwrite(chunk, 0, backup);
-  await rm(pagesIn(folder));
-  await reopen(folder, 3);
 });
 
 test.each([0, 64, 1.5e6 + 0.5, "64"])("the cache size %j is refused", async (size) => {

@@ -253,12 +253,13 @@ export class LocalNode implements RunningNode {
     if (type === "resume") peers?.announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
   }
 
-  async #scrubFiles({ unread, keyring, ledger }: Beginning, { stopping }: NodeHost): Promise<void> {
+  async #scrubFiles({ unread, keyring, ledger }: Beginning, host: NodeHost): Promise<void> {
     if (unread === undefined) return;
     const { settings, dataDir, problems } = this.#site;
     const files = { suite: settings.suite, dataDir, keyring, ledger };
-    for await (const { what, cause } of scrub(files, unread, Math.random, stopping)) {
+    for await (const { what, cause } of scrub(files, unread, Math.random, host.stopping)) {
       this.#hasScrubFailed = true;
+      host.handle({ type: "files-damaged" });
       problems.failed(what, cause);
     }
   }

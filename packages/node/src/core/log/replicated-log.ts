@@ -209,6 +209,11 @@ export class ReplicatedLog {
     if (!this.standing.wasRemoved) this.#give({ type: "loaded", token, from, entryBytes }, nowMs);
   }
 
+  /** A node that is alone may have the last good copy of the state, so it takes a snapshot. */
+  handleDamage(): void {
+    if (this.replica.activeNodes.join() === this.#config.id) this.snapshots.hurry();
+  }
+
   /** Makes another node the primary, if that is possible now. */
   handOver(to: NodeId, nowMs: number): void {
     if (this.replica.transferringTo === undefined) this.#give({ type: "transfer", to }, nowMs);
@@ -313,7 +318,7 @@ export class ReplicatedLog {
   #signatureIsDue(nowMs: number): boolean {
     // The first transaction of a service cannot be a signature (docs/spec/ledger.md §7.2).
     if (this.replica.lastSeqno === 0) return false;
-    return this.replica.shouldSign || this.#signing.isDue(nowMs);
+    return this.replica.shouldSign || this.#signing.isDue(nowMs) || this.snapshots.wantsSignature;
   }
 
   #sign(nowMs: number): void {

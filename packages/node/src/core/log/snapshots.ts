@@ -86,6 +86,8 @@ export class Snapshots {
   #failures = 0;
   /** The first seqno at which the next attempt may begin. */
   #notBefore = 0;
+  /** Whether the next snapshot ignores the distance from the last one. */
+  #isUrgent = false;
   #last: Seqno;
   #problem: SnapshotProblem | undefined;
 
@@ -113,8 +115,19 @@ export class Snapshots {
     return this.#phase.type === "encoded" ? this.#phase : undefined;
   }
 
+  /** Whether the primary should sign even without new entries. */
+  get wantsSignature(): boolean {
+    return this.#isUrgent && this.#phase.type === "idle" && this.#chunkEnds.length === 0;
+  }
+
+  /** Makes one snapshot due now, unless this node takes none. Other nodes will not take it. */
+  hurry(): void {
+    this.#isUrgent = Number.isFinite(this.#every);
+  }
+
   /** Whether the signature at `at` should end a chunk, so that a snapshot can be taken there. */
   isDue(at: Seqno): boolean {
+    if (this.wantsSignature) return true;
     return (
       this.#phase.type === "idle" &&
       this.#state.isWorthSnapshot &&
@@ -127,7 +140,7 @@ export class Snapshots {
   /** Call this when the state has taken the entry. */
   handleAppend({ seqno: at, flags, isSignature }: LedgerEntry): void {
     const endsChunk = isSignature && (flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
-    if (!endsChunk || !this.#state.isWorthSnapshot) return;
+    if (!endsChunk || !(this.#isUrgent || this.#state.isWorthSnapshot)) return;
     this.#chunkEnds.push({ seqno: at, bytes: this.#state.bytesSinceSnapshot });
   }
 
@@ -151,17 +164,19 @@ export class Snapshots {
 
   /**
    * Whether to capture the committed state at `end`. All nodes decide the same, because they look
-   * only at the ledger up to there. There is one exception: a node that is catching up skips a
-   * snapshot if the ledger already has evidence for a newer one.
+   * only at the ledger up to there. One exception is `hurry`. Also, a node that is catching up
+   * skips a snapshot if the ledger already has evidence for a newer one.
    */
   wantsState(end: ChunkEnd): boolean {
-    return this.#phase.type === "idle" && this.#isFar(end, "committed") && this.#lastIn("latest") <= end.seqno;
+    if (this.#phase.type !== "idle") return false;
+    return (this.#isUrgent || this.#isFar(end, "committed")) && this.#lastIn("latest") <= end.seqno;
   }
 
   /** @param steps - The first one keeps the committed state, which is at `at`. */
   capture(at: Seqno, steps: SnapshotSteps): void {
     this.#isStoring = false;
     this.#isLost = false;
+    this.#isUrgent = false;
     this.#stepCount = 0;
     this.#phase = { type: "encoding", seqno: at, steps };
     this.#step();

@@ -109,7 +109,7 @@ export class Replay {
       const why = errorMessage(cause);
       throw new FaultError(
         "ledger-damaged",
-        `The ledger of this node does not verify at seqno ${at}: ${why}. Restore its files from a copy, or replace this node.`,
+        `The ledger of this node does not verify at seqno ${at}: ${why}. Copy its whole folder, and never put a shorter file in the place of a damaged one. Repair the file that "sealane ledger verify" names, or replace this node.`,
         { cause },
       );
     }

@@ -4,6 +4,7 @@
  * the day on which it has to be built again.
  *
  * A node that finds damage says so and continues, because its state may be the last good copy.
+ * If it is alone, it also takes a snapshot of that state.
  */
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
