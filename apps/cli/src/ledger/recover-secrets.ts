@@ -14,10 +14,13 @@ export interface RecoverFlags {
   readonly out: string;
 }
 
-/** @throws {CliError} when the secrets cannot be recovered, or when the file `out` exists. */
+/** @throws {CliError} when not all secrets can be recovered, or when the file `out` exists. */
 export async function recover(io: Io, directory: string, { encryptionKey, out }: RecoverFlags): Promise<void> {
   const { ledger, snapshots } = await openLedgerFiles(directory);
-  const records = await readRecovery(ledger, nativeSuite, snapshots);
+  let damage: string | undefined;
+  const records = await readRecovery(ledger, nativeSuite, snapshots, (entry, { message }) => {
+    damage = `the ledger cannot be read from entry ${entry} on (${message})`;
+  });
   const encrypted = [...records.shares.encryptedShares.values()];
   const shares: Uint8Array[] = [];
   for (const path of new Set(encryptionKey)) shares.push(await shareOf(path, encrypted));
@@ -36,12 +39,17 @@ export async function recover(io: Io, directory: string, { encryptionKey, out }:
   const what = secrets.length === 1 ? "1 ledger secret" : `${secrets.length} ledger secrets`;
   const rights =
     process.platform === "win32" ? "This file has the rights of its folder" : "Only you can read this file";
-  await io.printLine(`${what} written to ${out}. ${rights}; anyone who has it can read the ledger`);
+  const written = `${damage === undefined ? "" : "incomplete: "}${what} written`;
+  await io.printLine(`${written} to ${out}. ${rights}; anyone who has it can read the ledger`);
   if (openFrom !== undefined) {
     io.warnLine(
       `entries before ${openFrom} stay encrypted, because the records of their secrets were archived. Run the command on the archive too`,
     );
   }
+  if (damage !== undefined)
+    throw new CliError(
+      `${damage}, so ${out} may lack later secrets. It serves a restore with a --to before that entry`,
+    );
 }
 
 async function shareOf(path: string, encrypted: readonly Uint8Array[]): Promise<Uint8Array> {

@@ -94,6 +94,24 @@ describe("a node", () => {
     await expectSuccess(command(["ledger", "verify", at("stale")]));
   });
 
+  test("gives the secrets from before a hole in its ledger, and says that they may not be all", async () => {
+    const at = await copies("stale");
+    const recover = (out) =>
+      command([
+        "ledger",
+        "recover-secrets",
+        at("stale"),
+        "--encryption-key",
+        at("stale", MEMBER_KEY),
+        "--out",
+        at(out),
+      ]);
+    await expectSuccess(recover("whole"));
+    await writeFile(at("stale", "ledger", "ledger_1"), Buffer.alloc(4_096), { flag: "a" });
+    expect(await recover("part")).toMatchObject({ code: 1, err: expect.stringMatching(/may lack later secrets/) });
+    expect((await readFile(at("part"))).equals(await readFile(at("whole")))).toBe(true);
+  });
+
   test("does not start with the keys of another node, or with a link to its ledger", async () => {
     const at = await copies("node", "stale", "other");
     await replace(at("node"), "other", "node.private.json");

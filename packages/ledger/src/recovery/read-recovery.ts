@@ -4,7 +4,7 @@
  * signed them.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { type Seqno, seqno } from "@sealane/wire";
+import { type Seqno, seqno, WireError } from "@sealane/wire";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import { holding, type LedgerSource } from "../chunks/ledger-source.js";
 import { decodeEntry } from "../entry/decode-entry.js";
@@ -29,6 +29,8 @@ const RECORDS_MAX = 65_536;
  * Reads the recovery records.
  * @param snapshots - The snapshots beside the ledger. If it does not start with entry 1, one of
  * them has the newest records from before.
+ * @param onDamage - If given, an unreadable entry after the first records ends the search, and is
+ * no error. Secrets that were made after it are then missing.
  * @throws {LedgerError} `no-shares`, `bad-recovery`, and the errors of `entriesFrom`,
  * `decodeEntry` and `readSnapshot`.
  */
@@ -36,6 +38,7 @@ export async function readRecovery(
   source: LedgerSource,
   suite: CryptoSuite,
   snapshots?: LedgerSource,
+  onDamage?: (entry: number, error: Error) => void,
 ): Promise<RecoveryRecords> {
   const start = orderChunks(await source.files())[0]?.first ?? 1;
   const earlier = start === 1 ? undefined : await holding(snapshots, (held) => recordsBefore(start, held, suite));
@@ -43,22 +46,30 @@ export async function readRecovery(
   /** Records that no signature covers yet. A view change may remove them. */
   let unsigned: { at: Seqno; shares: RecoveryShares | undefined; link: HistoricalSecret | undefined }[] = [];
   let shares = earlier?.shares;
-  for await (const { bytes } of entriesFrom(source, 1)) {
-    const { seqno: at, publicMaps, isSignature } = decodeEntry(suite, undefined, bytes);
-    const sharesValue = valueIn(publicMaps, RECOVERY_SHARES_TABLE);
-    const linkValue = valueIn(publicMaps, HISTORICAL_SECRET_TABLE);
-    if (sharesValue !== undefined || linkValue !== undefined) {
-      const shares = sharesValue && decodeRecoveryShares(sharesValue);
-      unsigned.push({ at, shares, link: linkValue && decodeHistoricalSecret(linkValue) });
+  let next = start;
+  try {
+    for await (const { bytes } of entriesFrom(source, 1)) {
+      const { seqno: at, publicMaps, isSignature } = decodeEntry(suite, undefined, bytes);
+      const sharesValue = valueIn(publicMaps, RECOVERY_SHARES_TABLE);
+      const linkValue = valueIn(publicMaps, HISTORICAL_SECRET_TABLE);
+      if (sharesValue !== undefined || linkValue !== undefined) {
+        const shares = sharesValue && decodeRecoveryShares(sharesValue);
+        unsigned.push({ at, shares, link: linkValue && decodeHistoricalSecret(linkValue) });
+      }
+      if (unsigned.length + historical.size > RECORDS_MAX)
+        throw new LedgerError("too-large", `the ledger has more than ${RECORDS_MAX} recovery records`);
+      next += 1;
+      if (!isSignature) continue;
+      for (const record of unsigned) {
+        shares = record.shares ?? shares;
+        if (record.link !== undefined) historical.set(record.at, record.link);
+      }
+      unsigned = [];
     }
-    if (unsigned.length + historical.size > RECORDS_MAX)
-      throw new LedgerError("too-large", `the ledger has more than ${RECORDS_MAX} recovery records`);
-    if (!isSignature) continue;
-    for (const record of unsigned) {
-      shares = record.shares ?? shares;
-      if (record.link !== undefined) historical.set(record.at, record.link);
-    }
-    unsigned = [];
+  } catch (error) {
+    const isDamage = error instanceof LedgerError || error instanceof WireError;
+    if (!isDamage || onDamage === undefined || shares === undefined) throw error;
+    onDamage(next, error);
   }
   if (shares === undefined || historical.size === 0)
     throw new LedgerError("no-shares", "the ledger has no recovery shares: its members had no encryption keys");
