@@ -128,7 +128,7 @@ groups:
           summary: The ledger's time on node {{ $labels.instance }} is {{ $value }} s ahead of the clocks.
           action: >-
             Set every clock, and start the nodes that are down. A negative number then ends by itself. For a
-            positive one, follow "When the ledger's time is wrong" in the manual of operations.
+            positive one, follow "When the ledger's time is wrong" in docs/disasters.md.
       - alert: SealaneCertificateEnds
         expr: sealane_certificate_end_timestamp_seconds - time() < 7 * 86400
         labels: { severity: warning }

@@ -4,7 +4,7 @@ import { integer, openObject, type TypeOf } from "./shape.js";
 
 /** A comparison of clocks is right within some seconds. */
 const DIFFER_MS_MAX = 10_000;
-const MANUAL = 'See "When the ledger\'s time is wrong" in the manual of operations';
+const MANUAL = 'See "When the ledger\'s time is wrong" in the manual, under disasters';
 const UNITS = [
   ["days", 86_400_000],
   ["hours", 3_600_000],
