@@ -75,6 +75,9 @@ test("an idle folder that finds damage saves its values in one snapshot, and a b
   expect(said()).toEqual([expect.stringContaining("is damaged")]);
   await ledger.put("later", textOf("later"));
   await ledger.close();
+  const restarted = await opened(folder, options);
+  await expect.poll(() => said()[1], { timeout: 30_000 }).toMatch(/its older entries: .* is damaged/);
+  await restarted.close();
   expect(await snapshots()).toHaveLength(1);
 
   await rm(join(folder, "pages.cache"));

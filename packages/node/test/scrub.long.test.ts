@@ -1,5 +1,5 @@
 /** The check of what a start from a checkpoint does not read, on the files of a real node. */
-import { cp, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { expect, onTestFinished, test } from "vitest";
@@ -10,7 +10,7 @@ import { readBack } from "../src/host/directory/read-back.js";
 import { scrub } from "../src/host/directory/scrub.js";
 import { survey } from "../src/host/directory/survey.js";
 import { Problems } from "../src/host/shared/problems.js";
-import { found, put, resume } from "./support.js";
+import { found, joined, leaderOf, put, resume } from "./support.js";
 
 const cacheBytes = 16_384;
 const DAMAGED = expect.stringContaining("is damaged");
@@ -49,7 +49,7 @@ test("a node leaves the page file alone once another machine has taken its direc
   expect(await readFile(join(dir, "pages.cache"), "utf8")).toBe("of the other machine");
 });
 
-test("a scrub passes intact files, and finds one bit in the snapshot or in any later entry", async () => {
+test("a scrub passes intact files, and finds one bit in the snapshot or in any entry", async () => {
   const first = await found({ cacheBytes, snapshotEvery: 10 });
   for (let count = 0; first.node.state().snapshots.last === 0; count++) await put(first, `early-${count}`);
   await first.node.stop();
@@ -60,13 +60,13 @@ test("a scrub passes intact files, and finds one bit in the snapshot or in any l
 
   const { ledger, unread, run } = await started(first.dir);
   const { snapshot, last } = unread;
-  const entries = await ledger.read(snapshot.seqno + 1, last.seqno);
-  expect(entries.length).toBeGreaterThan(12);
+  const entries = await ledger.read(1, last.seqno);
+  expect(entries.length).toBeGreaterThan(snapshot.seqno + 12);
   const chances = [0, 0.5, 0.99];
   expect(await Promise.all(chances.map(run))).toEqual([[], [], []]);
 
   const damages = entries.map((entry, index) => [
-    ledger.filesAfter(snapshot.seqno + index)[0].path.slice(first.dir.length),
+    ledger.filesAfter(index)[0].path.slice(first.dir.length),
     (bytes) => bytes.indexOf(entry) + (index % 2 === 0 ? 10 : entry.length - 1),
   ]);
   damages.push([join("snapshots", snapshot.name), (bytes) => bytes.length >> 1]);
@@ -85,4 +85,32 @@ test("a scrub passes intact files, and finds one bit in the snapshot or in any l
   for (const [name, placeIn] of [damages[0], damages.at(-1)]) await flip(join(first.dir, name), placeIn);
   await writeFile(join(first.dir, "snapshots", "snapshot_9000_9001.committed"), "");
   expect(await Promise.all(chances.map(run))).toEqual(chances.map(() => [DAMAGED, DAMAGED]));
+});
+
+test("a scrub names a chunk that the system cannot read, and the ledger stays usable", async () => {
+  const first = await found({ cacheBytes });
+  for (let count = 0; count < 6; count++) await put(first, `key-${count}`);
+  await first.node.stop();
+  const { ledger, run } = await started(first.dir);
+  const [{ path }] = ledger.filesAfter(0);
+  await rename(path, `${path}.ignored`);
+  await mkdir(path);
+  expect(await run(0)).toEqual([expect.stringContaining(`${path} cannot be read`)]);
+  await ledger.flush();
+});
+
+test("a primary that finds damage hands over, and takes no snapshot of its own", async () => {
+  const options = { cacheBytes, electionTimeoutMs: 1_000 };
+  const first = await found(options);
+  const second = await joined(first, options);
+  for (let count = 0; count < 6; count++) await put(await leaderOf([first, second]), `key-${count}`);
+  await Promise.all([first.node.stop(), second.node.stop()]);
+  await flip(join(first.dir, "ledger", "ledger_1"), () => 1_000);
+
+  // The healthy node would wait for minutes before it stood for election by itself.
+  const damaged = await resume(first.dir, options);
+  const healthy = await resume(second.dir, { cacheBytes, electionTimeoutMs: 300_000 });
+  await healthy.until(() => healthy.node.state().role === "primary");
+  await put(healthy, "later");
+  expect([damaged.node.vitals.hasScrubFailed, damaged.node.state().snapshots.last]).toEqual([true, 0]);
 });

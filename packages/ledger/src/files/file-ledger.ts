@@ -206,7 +206,16 @@ export class FileLedger implements LedgerStorage {
     await this.#wait(true);
   }
 
-  async read(from: Seqno, to: Seqno, bytesMax = READ_BYTES_MAX_DEFAULT): Promise<Uint8Array[]> {
+  read(from: Seqno, to: Seqno, bytesMax = READ_BYTES_MAX_DEFAULT): Promise<Uint8Array[]> {
+    return this.#read(from, to, bytesMax, true);
+  }
+
+  /** @internal Reads entries only to check them. The storage stays usable if the disk fails. */
+  probe(from: Seqno, to: Seqno, bytesMax: number): Promise<Uint8Array[]> {
+    return this.#read(from, to, bytesMax, false);
+  }
+
+  async #read(from: Seqno, to: Seqno, bytesMax: number, isNeeded: boolean): Promise<Uint8Array[]> {
     for (;;) {
       this.#checkUsable();
       if (from < this.firstSeqno || to > this.#lastSeqno || from > to) {
@@ -233,6 +242,7 @@ export class FileLedger implements LedgerStorage {
         if (changes !== this.#changes) continue;
         if (cause instanceof LedgerError) throw cause;
         if (from < this.#firstSeqno || this.#wasArchived(from, cause)) continue;
+        if (!isNeeded) throw storageError("the disk refuses it", cause);
         this.#fault ??= storageError("the storage failed", cause);
         throw this.#fault;
       }

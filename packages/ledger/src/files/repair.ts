@@ -15,7 +15,7 @@
  * such damage, `scanOpenChunk` throws and the file stays as it is.
  *
  * A bad sector after `durable` looks exactly like one that was never written, although its entries
- * may have been confirmed. So the scan says whether the end is more than an entry that is cut short.
+ * may have been confirmed. So the scan says whether the end is more than an unfinished entry.
  */
 import { type LedgerFile, WindowReader } from "../chunks/ledger-source.js";
 import { Positions } from "../chunks/positions.js";

@@ -80,8 +80,8 @@ export type Input =
   | ({ readonly type: "held" } & Held)
   /** The host has carried out a `fetch-past` output. */
   | { readonly type: "past-fetched"; readonly hasWorked: boolean }
-  /** The host has found damage in the files from which it would build this state again. */
-  | { readonly type: "files-damaged" }
+  /** The host has found a damaged file. With `isOfState`, it needs that one to build the state. */
+  | { readonly type: "files-damaged"; readonly isOfState: boolean }
   /** The host has found no snapshot for a `skip-ahead` output, so this core continues. */
   | { readonly type: "snapshot-missed" };
 

@@ -285,7 +285,10 @@ function groundwork({ machine, log, entryReads, peers, forwarder }: NodeParts, s
       leave: () => machine.handleLeave(),
       "peer-down": ({ node }, nowMs) => log.handlePeerDown(node, nowMs),
       persisted: ({ token }, nowMs) => log.handlePersisted(token, nowMs),
-      "files-damaged": () => log.handleDamage(),
+      "files-damaged": ({ isOfState }) => {
+        machine.handleDamage();
+        if (isOfState) log.saveState();
+      },
       "snapshot-stored": ({ seqno: at, failure }) => log.snapshots.handleStored(at, failure),
       entries: ({ id, entries, firstHeld, problem }, nowMs) =>
         entryReads.handleEntries(id, entries, nowMs, firstHeld, problem),

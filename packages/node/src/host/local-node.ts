@@ -257,9 +257,9 @@ export class LocalNode implements RunningNode {
     if (unread === undefined) return;
     const { settings, dataDir, problems } = this.#site;
     const files = { suite: settings.suite, dataDir, keyring, ledger };
-    for await (const { what, cause } of scrub(files, unread, Math.random, host.stopping)) {
+    for await (const { what, cause, isOfState } of scrub(files, unread, Math.random, host.stopping)) {
       this.#hasScrubFailed = true;
-      host.handle({ type: "files-damaged" });
+      host.handle({ type: "files-damaged", isOfState });
       problems.failed(what, cause);
     }
   }

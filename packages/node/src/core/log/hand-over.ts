@@ -1,7 +1,7 @@
 /**
- * Decides to whom a primary hands its role while its disk is full or its clock is wrong, or before
- * it stops. It asks the nodes one after another, because one with the same reason does not follow
- * the request.
+ * Decides to whom a primary hands its role while its disk is full or damaged or its clock is wrong,
+ * or before it stops. It asks the nodes one after another, because one with the same reason does
+ * not follow the request.
  */
 import type { Replica } from "@sealane/consensus";
 import type { NodeId } from "@sealane/wire";

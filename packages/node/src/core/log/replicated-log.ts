@@ -210,7 +210,7 @@ export class ReplicatedLog {
   }
 
   /** A node that is alone may have the last good copy of the state, so it takes a snapshot. */
-  handleDamage(): void {
+  saveState(): void {
     if (this.replica.activeNodes.join() === this.#config.id) this.snapshots.hurry();
   }
 
@@ -291,7 +291,7 @@ export class ReplicatedLog {
 
   /**
    * Another node takes over if this primary has no room for new writes, has the wrong time for what
-   * is scheduled, or stops soon.
+   * is scheduled, has damaged files, or stops soon.
    */
   #handOverUnwanted(nowMs: number): void {
     if (!this.#leads || !this.#avoidsLeading || this.#config.readLease !== undefined) {

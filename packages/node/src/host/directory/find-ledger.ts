@@ -60,8 +60,8 @@ export async function findLedger(
 }
 
 /**
- * A bad sector looks torn too, and so do whole entries from another ledger. A node that refused them
- * would not come back after a power failure. So it keeps their bytes, and says so.
+ * A bad sector looks torn too, and so do whole entries from another ledger. A node that refused
+ * them would not come back after a power failure. So it keeps their bytes, and says so.
  */
 async function keepOpenChunk(dataDir: DataDir, lastSeqno: number): Promise<void> {
   const disk = diskWith(dataDir);

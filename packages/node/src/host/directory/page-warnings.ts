@@ -3,6 +3,7 @@ import { safeText } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { READ_END } from "./find-ledger.js";
 import { PAGES_FILE } from "./page-storage.js";
+import { VERIFY_OLDER } from "./scrub.js";
 
 /** @returns an observer that emits warnings of the process. */
 export function pageWarnings(folder: string): (event: NodeEvent) => void {
@@ -14,7 +15,8 @@ export function pageWarnings(folder: string): (event: NodeEvent) => void {
     } else if (event.type === "snapshot-skipped") {
       warn(`opens without the snapshot ${event.name}: ${event.why}`);
     } else if (event.type === "problem" && event.why !== undefined) {
-      if (event.what === READ_END || event.what.includes(PAGES_FILE)) warn(`cannot ${event.what}: ${event.why}`);
+      if ([READ_END, VERIFY_OLDER].includes(event.what) || event.what.includes(PAGES_FILE))
+        warn(`cannot ${event.what}: ${event.why}`);
     }
   };
 }

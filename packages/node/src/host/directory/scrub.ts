@@ -1,7 +1,8 @@
 /**
  * Checks in the background what a start from a checkpoint has not read: the newest snapshot, and
  * the entries from there to the checkpoint. The page file would otherwise hide damage in them until
- * the day on which it has to be built again.
+ * the day on which it has to be built again. Last come the older entries, which proofs and late
+ * nodes need.
  *
  * A node that finds damage says so and continues, because its state may be the last good copy.
  * If it is alone, it also takes a snapshot of that state.
@@ -26,6 +27,9 @@ const READ_BYTES = 128 * 1024;
 /** Indexes are checked for this long at a time, because an entry may have any size. */
 const INDEX_STEP_MS = 2;
 
+/** It completes the sentence "This node cannot …". */
+export const VERIFY_OLDER = "verify its older entries";
+
 /** What a start has skipped. */
 export interface Unread {
   /** Undefined if the state rests on the ledger from its first entry. */
@@ -46,6 +50,8 @@ export interface ScrubFailure {
   readonly what: string;
   /** It names the damaged file. */
   readonly cause: unknown;
+  /** Whether the node needs that file to build its state again. */
+  readonly isOfState: boolean;
 }
 
 /**
@@ -61,14 +67,19 @@ export async function* scrub(
 ): AsyncGenerator<ScrubFailure, void, undefined> {
   const paced = pacer(signal);
   const first = (snapshot?.seqno ?? 0) + 1;
+  /** The earliest signature that is known to be right. */
+  let earliest: Leaf | undefined;
+  async function checkRange(from: number, to: Leaf): Promise<Leaf | undefined> {
+    if (from > to.seqno) return to;
+    const middle = await checkEntries(files, from + Math.floor(random() * (to.seqno - from)), to, paced);
+    return middle && checkEntries(files, from, middle, paced);
+  }
   const checks = Object.entries({
     async snapshot(): Promise<void> {
       if (snapshot !== undefined) await checkSnapshot(files, snapshot, paced);
     },
     async entries(): Promise<void> {
-      if (first > last.seqno) return;
-      const middle = await checkEntries(files, first + Math.floor(random() * (last.seqno - first)), last, paced);
-      if (middle !== undefined) await checkEntries(files, first, middle, paced);
+      earliest = await checkRange(first, last);
     },
   });
   for (const [name, check] of random() < 0.5 ? checks : checks.reverse()) {
@@ -76,8 +87,14 @@ export async function* scrub(
       await check();
     } catch (cause) {
       if (signal.aborted) return;
-      yield { what: `verify the ${name} from which it would build ${PAGES_FILE} again`, cause };
+      yield { what: `verify the ${name} from which it would build ${PAGES_FILE} again`, cause, isOfState: true };
     }
+  }
+  try {
+    const { firstSeqno } = files.ledger;
+    if (earliest !== undefined && firstSeqno < first) await checkRange(firstSeqno, earliest);
+  } catch (cause) {
+    if (!signal.aborted) yield { what: VERIFY_OLDER, cause, isOfState: false };
   }
 }
 
@@ -111,7 +128,7 @@ async function checkEntries(
   let next = first;
   try {
     while (next <= last.seqno) {
-      for (const bytes of await paced(() => ledger.read(seqno(next), seqno(last.seqno), READ_BYTES))) {
+      for (const bytes of await paced(() => ledger.probe(seqno(next), seqno(last.seqno), READ_BYTES))) {
         const entry = chain.add(bytes);
         if (entry.signature !== undefined) signature ??= { seqno: next, hash: entry.leaf };
         next += 1;
@@ -141,7 +158,8 @@ async function checkSnapshot({ suite, dataDir, keyring }: Scrubbed, name: Snapsh
 }
 
 function damaged(path: string, error: unknown): unknown {
-  if (!(error instanceof LedgerError) || error.code === "storage-failed") return error;
+  if (!(error instanceof LedgerError)) return error;
+  if (error.code === "storage-failed") return new LedgerError(error.code, `${path} cannot be read: ${error.message}`);
   // The node still appends to its last chunk, so a copy of that lacks confirmed writes.
   const advice = `Copy the whole folder, with ${PAGES_FILE}, before you repair it from a backup. Never put a shorter file in its place`;
   return new LedgerError("corrupt", `${path} is damaged. ${advice}. The check says: ${error.message}`);
