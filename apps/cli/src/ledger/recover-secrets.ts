@@ -15,7 +15,7 @@ export interface RecoverFlags {
 }
 
 /** @throws {CliError} when not all secrets can be recovered, or when the file `out` exists. */
-export async function recover(io: Io, directory: string, { encryptionKey, out }: RecoverFlags): Promise<void> {
+export async function recover(io: Io, directory: string, flags: RecoverFlags): Promise<void> {
   const { ledger, snapshots } = await openLedgerFiles(directory);
   let damage: string | undefined;
   const records = await readRecovery(ledger, nativeSuite, snapshots, (entry, { message }) => {
@@ -23,7 +23,7 @@ export async function recover(io: Io, directory: string, { encryptionKey, out }:
   });
   const encrypted = [...records.shares.encryptedShares.values()];
   const shares: Uint8Array[] = [];
-  for (const path of new Set(encryptionKey)) shares.push(await shareOf(path, encrypted));
+  for (const path of new Set(flags.encryptionKey)) shares.push(await shareOf(path, encrypted));
   let recovered: RecoveredSecrets;
   try {
     recovered = recoverSecrets(nativeSuite, records, shares);
@@ -35,6 +35,8 @@ export async function recover(io: Io, directory: string, { encryptionKey, out }:
   }
   const { secrets, openFrom } = recovered;
   const text = JSON.stringify(secrets.map(({ from, key }) => ({ from_seqno: from, key: hex(key) })));
+  // Nobody may take a part for all secrets, and a run after the repair needs the name.
+  const out = damage === undefined ? flags.out : `${flags.out}.incomplete`;
   await writeNewFile({ out, force: undefined, mode: 0o600 }, [`${text}\n`]);
   const what = secrets.length === 1 ? "1 ledger secret" : `${secrets.length} ledger secrets`;
   const rights =

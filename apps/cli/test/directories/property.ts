@@ -155,8 +155,13 @@ async function check(
   // Through a link, a folder of the place may lie in another backup.
   const place = isPartial ? [target, `${target}/ledger`].map((path) => realpath(at(path))) : [];
   const changing = (await Promise.all(place)).map((path) => `${relative(root, path)}/`);
+  // A part of the secrets goes into one new file, which the message names.
+  const part = /so (\S+\.incomplete) may lack later secrets/.exec(err)?.[1];
+  const added = part && relative(root, await realpath(part));
   const others = (contents: Contents) =>
-    digestsOf(new Map([...contents].filter(([path]) => !changing.some((folder) => path.startsWith(folder)))));
+    digestsOf(
+      new Map([...contents].filter(([path]) => path !== added && !changing.some((folder) => path.startsWith(folder)))),
+    );
   if (code !== 0) expect(others(after), err).toEqual(others(before));
 
   const archive = name === "ledger archive" && code === 0 ? relative(root, await realpath(at(target))) : undefined;

@@ -109,7 +109,7 @@ describe("a node", () => {
     await expectSuccess(recover("whole"));
     await writeFile(at("stale", "ledger", "ledger_1"), Buffer.alloc(4_096), { flag: "a" });
     expect(await recover("part")).toMatchObject({ code: 1, err: expect.stringMatching(/may lack later secrets/) });
-    expect((await readFile(at("part"))).equals(await readFile(at("whole")))).toBe(true);
+    expect((await readFile(at("part.incomplete"))).equals(await readFile(at("whole")))).toBe(true);
   });
 
   test("does not start with the keys of another node, or with a link to its ledger", async () => {
