@@ -55,7 +55,7 @@ export interface ScrubFailure {
 }
 
 /**
- * Yields at most one failure for the snapshot and one for the entries. It ends after an abort.
+ * Yields at most one failure for the snapshot and one for all entries. It ends after an abort.
  * @param random - Returns a number from 0 to 1. It chooses what is checked first, so that processes
  * which never run for long still cover all entries between them.
  */
