@@ -38,7 +38,7 @@ export async function planRestore(place: Pick<BackupPlace, "files">, to?: TxId):
   const damage =
     torn === undefined
       ? refusal?.message
-      : `${torn} has zeros in place of entries, as after a power failure or with a bad sector`;
+      : `${torn} has an unreadable part, as after a power failure or with a bad sector`;
   const plan = { ...(damage !== undefined && { damage }), ...(await endOf(chunks, to)) };
   const start = chunks[0]?.first ?? 1;
   const isBase = ({ seqno, evidenceSeqno }: SnapshotName): boolean =>

@@ -15,20 +15,16 @@ const ZEROS_MIN = 128;
 
 /** @returns the chunk up to its first torn entry, or undefined if it has no lost sector. */
 export async function beforeLostSector({ file, first }: ChunkFile): Promise<LedgerFile | undefined> {
-  let hasHole = false;
-  const isIntact = (entry: Uint8Array): boolean => {
-    hasHole = hasZeros(entry);
-    return !hasHole;
-  };
+  const isIntact = (entry: Uint8Array): boolean => !hasZeros(entry);
   const scan = await scanOpenChunk(file, { first, durable: 0, isIntact }).catch((error: unknown) => {
     // No power failure leaves such a file. The caller reads it, and says what is wrong.
     if (!(error instanceof LedgerError)) throw error;
   });
   if (scan === undefined || scan.ends || scan.end >= file.size) return undefined;
   const { end } = scan;
-  if (await scan.positions.isRemnantIn(file, end)) return undefined;
+  if (!scan.mayBeDamaged && (await scan.positions.isRemnantIn(file, end))) return undefined;
   // An entry that is only cut short has lost no sector, and every reader stops before it.
-  if (!hasHole && (await isCutShort(file, end, first + scan.positions.count))) return undefined;
+  if (!scan.mayBeDamaged && (await isCutShort(file, end, first + scan.positions.count))) return undefined;
   return {
     name: file.name,
     size: end,
