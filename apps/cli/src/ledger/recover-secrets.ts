@@ -19,7 +19,9 @@ export async function recover(io: Io, directory: string, flags: RecoverFlags): P
   const { ledger, snapshots } = await openLedgerFiles(directory);
   let damage: string | undefined;
   const records = await readRecovery(ledger, nativeSuite, snapshots, (entry, { message }) => {
-    damage = `the ledger cannot be read from entry ${entry} on (${message})`;
+    damage = `the ledger cannot be read from entry ${entry} on`;
+    // The key of a later member fits no earlier share, and that error must not hide this one.
+    io.warnLine(`entry ${entry} is unreadable, so only the members from before it count: ${message}`);
   });
   const encrypted = [...records.shares.encryptedShares.values()];
   const shares: Uint8Array[] = [];

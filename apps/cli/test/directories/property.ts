@@ -158,6 +158,7 @@ async function check(
   // A part of the secrets goes into one new file, which the message names.
   const part = /so (\S+\.incomplete) may lack later secrets/.exec(err)?.[1];
   const added = part && relative(root, await realpath(part));
+  if (added) expect(before.has(added), added).toBe(false);
   const others = (contents: Contents) =>
     digestsOf(
       new Map([...contents].filter(([path]) => path !== added && !changing.some((folder) => path.startsWith(folder)))),
