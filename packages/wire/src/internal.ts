@@ -1,7 +1,11 @@
 /** What only sibling packages need. It is promised to nobody. */
+
+export { EVENTS_PAGE_MAX, parseAppendAnswer, parseEventsPage } from "./api/events.js";
 export { LATE_MS, LagWatch, type LateNode, lagText } from "./api/lag-watch.js";
+export { fieldName, issueText, type SchemaResult } from "./api/schema.js";
 export { type Soundness, soundnessOf } from "./api/soundness.js";
 export * as shape from "./api/stored-shapes.js";
+export { callerParts, isCaller } from "./program-caller.js";
 export { isStrayFile } from "./stray-files.js";
 export { isDate } from "./unknown.js";
 export { type UserShell, userShell } from "./user-shell.js";

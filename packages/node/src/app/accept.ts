@@ -12,7 +12,7 @@ import {
 } from "@sealane/wire/api";
 import { conflict, malformed } from "../base/errors.js";
 import { checkedQuery, type Lists } from "../base/query.js";
-import { assertTakesAnyData, takesAnyData } from "../base/tables.js";
+import { assertTakesAnyData, type Formats, takesAnyData } from "../base/tables.js";
 import { type Caller, type Credentials, type Rule, requireAllowed } from "./callers.js";
 import { type Conditions, conditionsIn } from "./conditions.js";
 import type { Random } from "./random.js";
@@ -57,6 +57,10 @@ export interface RoutedRequest extends Credentials {
 /** Who sends a request, and what else an endpoint needs to answer it. */
 export interface Circumstances extends Pick<EndpointRequest, "caller" | "now" | "random"> {
   readonly suite: Pick<CryptoSuite, "sha256">;
+  /** The time that a new entry would get, unless the last entry has a later one. Default: `now`. */
+  readonly ledgerMs?: number;
+  /** Set in an embedded ledger. It has no other node to wait for, so a write may switch to these. */
+  readonly newestFormats?: Formats | undefined;
 }
 
 /**

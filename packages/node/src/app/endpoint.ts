@@ -337,7 +337,9 @@ export function changes<Path, K, V, Nobody = never, Params extends Optional<AnyS
 
 type Handler<State> = (state: State, request: EndpointRequest) => unknown;
 
-function describe(definition: Omit<Description, "isOpen"> & { allow: unknown; conditional?: boolean }): Description {
+export function describe(
+  definition: Omit<Description, "isOpen"> & { allow: unknown; conditional?: boolean },
+): Description {
   const { allow, conditional, params, query, body, reply } = definition;
   return {
     roles: rolesIn(definition.allow),

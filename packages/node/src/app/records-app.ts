@@ -1,33 +1,21 @@
 /** The default application of a node. It stores JSON values by key, in a private map. */
 
-import { canonicalExactJson, json, map, type Reader, type Transaction, utf8Text } from "@sealane/kv";
-import { borrowedUtf8, formatTxId, parseTxId, type TxId, utf8 } from "@sealane/wire";
-import {
-  BATCH_RECORDS_MAX,
-  type BatchResult,
-  isRecordKey,
-  isStoredKey,
-  KEY_RULE,
-  type RecordAnswer,
-} from "@sealane/wire/api";
+import type { Reader } from "@sealane/kv";
+import { formatTxId, utf8 } from "@sealane/wire";
+import { BATCH_RECORDS_MAX, isRecordKey, isStoredKey, type RecordAnswer } from "@sealane/wire/api";
 import { shape } from "@sealane/wire/internal";
-import { conflict, malformed, RequestError } from "../base/errors.js";
+import { RequestError } from "../base/errors.js";
 import { isDescending, numberIn } from "../base/query.js";
 import { nameOf } from "../base/routing.js";
-import { assertTakesAnyData } from "../base/tables.js";
 import { defineApp } from "./app.js";
 import { everyone } from "./callers.js";
 import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
 import { changes, history, read, write } from "./endpoint.js";
+import { runBatch } from "./records/batch.js";
+import { changed, conditionOf, fits, remove, store } from "./records/change.js";
+import { appendEndpoint, eventsEndpoint } from "./records/event-endpoints.js";
+import { bodyWith, PAGE_BYTES_MAX, PAGE_RECORDS_MAX, recordKey, records } from "./records/stored.js";
 import { detailed } from "./reply.js";
-
-/** The most records in one list. It also ends after this many bytes, and one more record. */
-const PAGE_RECORDS_MAX = 1_000;
-const PAGE_BYTES_MAX = 1_048_576;
-/** The longest JSON text of a value. */
-const VALUE_BYTES_MAX = 1_048_576;
-/** The keys that nodes of 0.2.0 can read and remove. */
-const ASCII_KEY = /^[A-Za-z0-9._~-]+$/;
 
 const RANGE = ["from", "to", "limit", "order", "watch", "times", "after", "positions", "migrations"];
 /** The parameters after `?`. Others are refused, so no mistyped condition is ignored. */
@@ -37,10 +25,10 @@ const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   "GET /records/:key/history": [...RANGE, "at", "proof", "proofVersion", "record"],
   "PUT /records/:key": ["if"],
   "DELETE /records/:key": ["if"],
-  "POST /records": ["if"],
+  "POST /records": ["if", "atomic"],
+  "POST /events": ["prefix"],
+  "GET /events": ["prefix", "caller", "since", "until", "after", "limit", "order"],
 };
-
-const records = map("records", { key: utf8Text, value: json((value) => value, { numbers: "exact" }) });
 
 const app = defineApp({
   name: "records",
@@ -124,38 +112,27 @@ const app = defineApp({
         const version = tx.map(records).versionOf(key);
         if (conditions !== undefined) assertHolds(conditions, version);
         if (!fits(version, conditionOf(query.if))) throw changed(key, query.if);
-        return { removed: tx.map(records).delete(key) };
+        return { removed: remove(tx, key) };
       },
     }),
     /**
      * Writes many records in one transaction. The answer says what became of each record, and a
      * conflict does not stop the others. `unchanged` tells an import which records it has stored
      * before. So with `?if=absent`, only `written` means that this request created the record.
+     * With `?atomic=true`, one conflict refuses the whole batch.
      */
     "POST /records": write({
       allow: everyone,
-      // Each item is [key, value]. A schema for the items would take longer than `pairOf`.
       body: bodyWith("records", shape.list(shape.json, BATCH_RECORDS_MAX), {
         maxItems: BATCH_RECORDS_MAX,
         type: "array",
         items: {},
       }),
       numbers: "exact",
-      handler(tx, { query, body }) {
-        const condition = conditionOf(query.if);
-        if (typeof condition === "object") throw malformed('A batch takes only "?if=absent".');
-        const keys = new Set<string>();
-        const results = body.records.map((item, index): BatchResult => {
-          const [key, value] = pairOf(item, index);
-          if (keys.has(key)) throw malformed(`Two records of this batch have the key ${key}. Send only one of them.`);
-          keys.add(key);
-          const outcome = store(tx, key, value, condition);
-          if (outcome === "conflict") return CONFLICT;
-          return typeof outcome === "object" ? { result: "unchanged", txId: formatTxId(outcome) } : WRITTEN;
-        });
-        return { results };
-      },
+      handler: (tx, { query, body }) => ({ results: runBatch(tx, body.records, query) }),
     }),
+    "POST /events": appendEndpoint,
+    "GET /events": eventsEndpoint,
   },
 });
 
@@ -166,57 +143,6 @@ export const recordsApp: typeof app = {
   browsedMaps: new Set([records.name]),
   routes: app.routes.map((route) => ({ ...route, parameters: PARAMETERS[nameOf(route)] ?? [] })),
 };
-
-/** Thousands of answers can wait for their commit, so their items share these objects. */
-const WRITTEN = { result: "written" } as const;
-const CONFLICT = { result: "conflict" } as const;
-
-/** @returns the transaction that wrote the value, if the record has this value already. */
-function store(
-  tx: Transaction,
-  key: string,
-  value: unknown,
-  condition: Condition,
-): "created" | "replaced" | "conflict" | TxId {
-  if (!ASCII_KEY.test(key)) assertTakesAnyData(tx, "keys with other characters than A-Z a-z 0-9 . _ ~ -");
-  const encoded = borrowedUtf8(canonicalExactJson(value)); // The transaction copies it.
-  if (encoded.length > VALUE_BYTES_MAX)
-    throw new RequestError("too-large", "A record holds at most 1 MiB of JSON. Split the value.");
-  const keyBytes = records.key.encode(key);
-  // No request writes a key twice, so a record that exists has a version.
-  const txId = tx.versionOf(records.name, keyBytes);
-  if (txId !== undefined && tx.holds(records.name, keyBytes, encoded)) return txId;
-  if (!fits(txId, condition)) return "conflict";
-  tx.put(records.name, keyBytes, encoded);
-  return txId === undefined ? "created" : "replaced";
-}
-
-/** The version that a write may replace: none, the one of a transaction, or any. */
-type Condition = "absent" | TxId | undefined;
-
-/** Reads the parameter `if`. */
-function conditionOf(text: string | undefined): Condition {
-  if (text === undefined || text === "absent") return text;
-  try {
-    return parseTxId(text);
-  } catch {
-    throw malformed(
-      'The parameter "if" takes "absent" or a transaction, such as 2.17. Leave it out to replace any value.',
-    );
-  }
-}
-
-function fits(version: TxId | undefined, condition: Condition): boolean {
-  if (condition === undefined) return true;
-  if (condition === "absent" || version === undefined) return condition === "absent" && version === undefined;
-  return version.view === condition.view && version.seqno === condition.seqno;
-}
-
-function changed(key: string, condition = ""): RequestError {
-  return condition === "absent"
-    ? conflict(`The record ${key} exists already. Leave out "?if=absent" to replace it.`)
-    : conflict(`The record ${key} is no longer the one that transaction ${condition} has written. Read it again.`);
-}
 
 /** A key can look like another one, if an accent is a character of its own in only one of them. */
 function notFound(state: Reader, key: string): RequestError {
@@ -229,11 +155,6 @@ function notFound(state: Reader, key: string): RequestError {
   return new RequestError("not-found", `No record has the key ${key}.${hint}`);
 }
 
-function pairOf(item: unknown, index: number): readonly [key: string, value: unknown] {
-  if (Array.isArray(item) && item.length === 2 && typeof item[0] === "string") return [recordKey(item[0]), item[1]];
-  throw malformed(`The field "records.${index}" is invalid: expected [key, value].`);
-}
-
 /**
  * The key of a record that may exist. Most clients remove "." and ".." from a path, also when they
  * are written with `%2E`. So a path may escape the dots twice, as `%252E`.
@@ -241,17 +162,4 @@ function pairOf(item: unknown, index: number): readonly [key: string, value: unk
 function storedKey(text: string): string {
   const key = text.replace(/^(%2E){1,2}$/i, decodeURIComponent);
   return isStoredKey(key) ? key : recordKey(text);
-}
-
-function recordKey(text: string): string {
-  if (isRecordKey(text)) return text;
-  throw malformed(`A record's key has ${KEY_RULE}.`);
-}
-
-/** A body with one field. @param described - The value of that field as JSON Schema. */
-function bodyWith<Name extends string, T>(name: Name, field: shape.Shape<T>, described: object) {
-  // The compiler does not see that the computed key is `Name`.
-  const body = shape.object({ [name]: field }) as shape.Shape<Record<Name, T>>;
-  const object = { type: "object", properties: { [name]: described }, required: [name], additionalProperties: false };
-  return shape.asSchema(body, object);
 }

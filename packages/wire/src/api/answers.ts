@@ -55,12 +55,13 @@ export type RemoveAnswer = TypeOf<typeof RemoveAnswer>;
  */
 export const BATCH_RECORDS_MAX = 1_000;
 
-const BatchResult = variant("result", { written: {}, unchanged: { txId: TxIdText }, conflict: {} });
+const BatchResult = variant("result", { written: {}, unchanged: { txId: TxIdText }, conflict: {}, absent: {} });
 /**
  * What a batch did with one of its records.
- * - `written`: the transaction of the batch wrote it.
+ * - `written`: the transaction of the batch wrote it, or removed it.
  * - `unchanged`: the record had the same value already. `txId` names the transaction that wrote it.
  * - `conflict`: the record has another value, which the batch was not allowed to replace.
+ * - `absent`: the batch was to remove the record, and there was none.
  */
 export type BatchResult = TypeOf<typeof BatchResult>;
 

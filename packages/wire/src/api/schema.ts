@@ -53,10 +53,14 @@ export function applySchema<Output>(schema: Schema<unknown, Output>, value: unkn
     throw new TypeError(`the schema of the ${what} throws or is asynchronous: use one that checks at once`);
   }
   if (result.issues === undefined) return result.value;
-  const [issue] = result.issues;
+  throw new WireError("malformed", issueText(result.issues, what));
+}
+
+/** One sentence that names the first wrong field. */
+export function issueText([issue]: readonly SchemaIssue[], what: string): string {
   const where = fieldName((issue?.path ?? []).map((part) => (typeof part === "object" ? part.key : part)));
   const why = issue?.message.replace("Invalid input: ", "").slice(0, MESSAGE_CHARS_MAX) ?? "it does not fit the schema";
-  throw new WireError("malformed", `${where === "" ? "" : `the field "${where}" of `}the ${what} is wrong: ${why}`);
+  return `${where === "" ? "" : `the field "${where}" of `}the ${what} is wrong: ${why}`;
 }
 
 /** The part of a schema of Yup that checks at once. */

@@ -24,6 +24,7 @@ import { nameOf, type RoutePattern } from "../../base/routing.js";
 import { withThrown } from "../../base/thrown.js";
 import type { CoreConfig } from "../config.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
+import { THIS_RELEASE } from "../state/formats.js";
 import type { Machine } from "../state/machine.js";
 import type { Forwarder } from "./forwarder.js";
 import { type ReadWaiter, ReadWaiters } from "./read-waiters.js";
@@ -47,11 +48,14 @@ export class Execution {
   readonly #parts: ExecutionParts;
   readonly #random: Random;
   readonly #fit: ApplicationFit;
+  readonly #newestFormats: Circumstances["newestFormats"];
 
   constructor(parts: ExecutionParts) {
     this.#parts = parts;
     this.#random = new Random(parts.config.suite);
     this.#fit = new ApplicationFit(parts.config.app);
+    const { isEmbedded, release = THIS_RELEASE } = parts.config;
+    this.#newestFormats = isEmbedded ? { formats: release.formats, release: release.name } : undefined;
   }
 
   /** Reads what this node knows to be committed. Other nodes may know of newer commits. */
@@ -119,7 +123,9 @@ export class Execution {
     if (fit !== "fits") throw unfit(fit);
     const isOpen = route.description?.isOpen ?? true;
     const caller = route.right.sender === "user" ? this.identify(state, request, isOpen, nowMs) : undefined;
-    return { caller, now, random: this.#random, suite: this.#parts.config.suite };
+    const { config, machine } = this.#parts;
+    const ledgerMs = machine.agreedTime(nowMs);
+    return { caller, now, random: this.#random, suite: config.suite, ledgerMs, newestFormats: this.#newestFormats };
   }
 
   /**

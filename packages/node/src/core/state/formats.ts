@@ -27,8 +27,9 @@ export interface Release {
  *    before they join the configuration, or stay learners as spares.
  * 3. The same, and keys of records, ids of users and roles may be Unicode text. Values may hold
  *    numbers with more digits than a double keeps. Entries have stamps.
+ * 4. The same, and records may be appended. No primary changes or removes such a record.
  */
-export const FORMATS_NEWEST = 3;
+export const FORMATS_NEWEST = 4;
 /** The first formats in which the ledger records migrations. */
 export const FORMATS_WITH_MIGRATIONS = 2;
 /** The first formats in which every primary sends the log to learners. */

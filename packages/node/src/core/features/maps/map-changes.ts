@@ -1,12 +1,14 @@
 /** Filters the pages of a map's changes by time and caller (docs/spec/node.md §5.8). */
 import type { DecodedEntry } from "@sealane/ledger";
 import { firstStamp, lastChangeOf, lastTime } from "@sealane/ledger/append";
+import { isCaller } from "@sealane/wire/internal";
 import type { MapHistory } from "../../../app/endpoint.js";
 import { malformed } from "../../../base/errors.js";
+import { openPeriodIn } from "../../../base/query-times.js";
 import { firstAfter } from "../../past/key-history.js";
 import { requireTrueOrder } from "../../past/late-stamps.js";
 import { type Page, scan } from "../../past/page.js";
-import { isTrue, openPeriodIn, type Query } from "../../past/parameters.js";
+import { isTrue, type Query } from "../../past/parameters.js";
 import { type Asking, type Past, requireStamped } from "../../past/past.js";
 import { needed, type Question, type Search } from "../../past/searches.js";
 import { callerIn, changesText, pageQuery } from "../history/history-query.js";
@@ -22,7 +24,8 @@ export function filteredChanges(asking: Asking, history: MapHistory, query: Quer
   for (const time of [since, until === undefined ? undefined : until - 1])
     if (time !== undefined) requireStamped(past, time, 'Give "from" and "to" instead of times.');
   const withTime = isTrue(query, "times");
-  const isWanted = (entry: DecodedEntry) => query.caller === undefined || callerIn(entry).caller === query.caller;
+  const isWanted = (entry: DecodedEntry) =>
+    query.caller === undefined || isCaller(callerIn(entry).caller, query.caller);
 
   function* fill(page: Page): Search<void> {
     const { newestFirst } = page.order;

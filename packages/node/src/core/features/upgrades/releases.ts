@@ -23,7 +23,7 @@ import { type Formats, formatsIn, SINGLE, serviceFormats } from "../../../base/t
 import type { Duty } from "../../feature.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { type Release, THIS_RELEASE } from "../../state/formats.js";
+import { FORMATS_WITH_STAMPS, type Release, THIS_RELEASE } from "../../state/formats.js";
 import { isTakingPart, type RecordedNode } from "../../state/tables.js";
 import type { Migrator } from "./migrator.js";
 
@@ -167,7 +167,7 @@ export class Releases implements Duty {
       formats,
       nodes,
       next:
-        newest <= formats
+        newest <= formats || this.#keeps(formats)
           ? null
           : {
               formats: newest,
@@ -176,6 +176,14 @@ export class Releases implements Duty {
             },
       application: this.#migrator.state(this.#log.store),
     };
+  }
+
+  /**
+   * An embedded ledger switches with its first append. Until then its program can go back to release
+   * 0.4.0, and a newer command that only looks into the folder does not lock that program out.
+   */
+  #keeps(formats: number): boolean {
+    return this.#config.isEmbedded === true && formats === FORMATS_WITH_STAMPS;
   }
 
   get #ownReport(): NodeRelease {
@@ -214,7 +222,7 @@ export class Releases implements Duty {
     const ids = this.#awaited(nowMs);
     for (const id of this.#reports.keys()) if (!ids.includes(id)) this.#reports.delete(id);
     const formats = Math.min(...ids.map((id) => this.#releaseOf(id, nowMs)?.formats ?? 1));
-    if (formats <= formatsIn(latest)) {
+    if (formats <= formatsIn(latest) || this.#keeps(formatsIn(latest))) {
       this.#next = undefined;
       return;
     }

@@ -1,0 +1,72 @@
+/**
+ * `POST /events` and `GET /events`. They need the entry's time and a hash, which no handler gets. So
+ * they are made without `read` and `write`.
+ */
+import type { Reader, Transaction } from "@sealane/kv";
+import { lastTime } from "@sealane/ledger/append";
+import { fieldsOf, formatTxId } from "@sealane/wire";
+import { callerParts, EVENTS_PAGE_MAX, isCaller, shape } from "@sealane/wire/internal";
+import { malformed } from "../../base/errors.js";
+import { isDescending, numberIn } from "../../base/query.js";
+import { openPeriodIn } from "../../base/query-times.js";
+import { type Formats, formatsIn, SINGLE, serviceFormats, takesAnyData } from "../../base/tables.js";
+import { acceptWith, type Circumstances, type RoutedRequest } from "../accept.js";
+import { everyone, recordedId } from "../callers.js";
+import { describe, type ReadEndpoint, type WriteEndpoint } from "../endpoint.js";
+import { appendEvent, findEvents, logPrefix } from "./event-log.js";
+import { bodyWith, PAGE_BYTES_MAX, records } from "./stored.js";
+
+/** The first formats in which every primary protects appended records. */
+const FORMATS_WITH_EVENTS = 4;
+const PAGE_EVENTS_DEFAULT = 100;
+
+const APPEND = { allow: everyone, body: bodyWith("value", shape.json, {}), numbers: "exact" } as const;
+const LIST = { allow: everyone };
+const acceptAppend = acceptWith(APPEND, APPEND.body);
+const acceptList = acceptWith(LIST, undefined);
+
+export const appendEndpoint: WriteEndpoint = { type: "write", description: describe(APPEND), run: append };
+export const eventsEndpoint: ReadEndpoint = { type: "read", description: describe(LIST), run: list };
+
+function append(tx: Transaction, request: RoutedRequest, circumstances: Circumstances): object {
+  const { value } = fieldsOf(acceptAppend(tx, request, circumstances).body);
+  const { caller, now, ledgerMs = now, suite, newestFormats } = circumstances;
+  const prefix = logPrefix(request.query.prefix);
+  requireFormats(tx, newestFormats);
+  // `addStamp` gives the entry this time too, so a list and a report of one period agree.
+  const timeMs = Math.max(Math.floor(ledgerMs), lastTime(tx) ?? 0);
+  return { key: appendEvent(tx, suite, { prefix, value, caller: recordedId(caller), timeMs }) };
+}
+
+function list(state: Reader, request: RoutedRequest, circumstances: Circumstances): object {
+  acceptList(state, request, circumstances);
+  const { query } = request;
+  const { caller: asked, after } = query;
+  if (asked === "") throw malformed('The parameter "caller" is empty. Give a name, or leave it out.');
+  const most = numberIn(query, "limit", EVENTS_PAGE_MAX) ?? PAGE_EVENTS_DEFAULT;
+  const question = { prefix: logPrefix(query.prefix), caller: asked, after, reverse: isDescending(query.order) };
+  const events: object[] = [];
+  let [count, bytes, last] = [0, 0, ""];
+  for (const found of findEvents(state, circumstances.suite, { ...question, ...openPeriodIn(query) })) {
+    if (count === most || bytes > PAGE_BYTES_MAX) return { events, next: last };
+    const { key, value, caller, timeMs, txId } = found;
+    [count, bytes, last] = [count + 1, bytes + value.length + key.length + (caller?.length ?? 0), key];
+    if (asked !== undefined && !isCaller(caller, asked)) continue;
+    const who = caller === undefined ? undefined : callerParts(caller);
+    const time = new Date(timeMs).toISOString();
+    events.push({ key, value: records.value.decode(value), time, txId: formatTxId(txId), ...who });
+  }
+  return { events, next: null };
+}
+
+/** A node of release 0.4.0 would let anybody change an event, if it became the primary. */
+function requireFormats(tx: Transaction, newest: Formats | undefined): void {
+  const formats = formatsIn(tx);
+  if (formats >= FORMATS_WITH_EVENTS) return;
+  if (newest === undefined || !takesAnyData(tx))
+    throw malformed(
+      `This service uses formats ${formats}, which have no appended records. Upgrade all nodes, and send this ` +
+        `again when \`sealane status\` shows formats ${FORMATS_WITH_EVENTS}.`,
+    );
+  tx.map(serviceFormats).put(SINGLE, newest);
+}

@@ -1,0 +1,38 @@
+/** The answers about appended records (docs/spec/node.md §5.12). */
+import { documentParser, type Parser, TxIdText } from "./document.js";
+import { isRecordKey, KEY_CHARS_MAX } from "./names.js";
+import { json, knownFields, list, nullable, oneOf, optional, type TypeOf, text } from "./shape.js";
+
+/** The most events in one answer. */
+export const EVENTS_PAGE_MAX = 1_000;
+/** An authenticator of an application may return an id of any length. */
+const CALLER_CHARS_MAX = Number.MAX_SAFE_INTEGER;
+const TIME_CHARS_MAX = 32;
+
+const Key = text(2 * KEY_CHARS_MAX, isRecordKey, "expected the key of a record");
+
+/** `POST /events`. */
+const AppendAnswer = knownFields({ key: Key, txId: TxIdText, status: oneOf("committed", "pending") });
+
+/** `GET /events`. */
+const EventsPage = knownFields({
+  events: list(
+    knownFields({
+      key: Key,
+      value: json,
+      caller: optional(text(CALLER_CHARS_MAX)),
+      isProgramsWord: optional(oneOf(true)),
+      time: text(TIME_CHARS_MAX),
+      txId: TxIdText,
+    }),
+    EVENTS_PAGE_MAX,
+  ),
+  /** The `after` of the next page. Null after the last one. */
+  next: nullable(Key),
+});
+
+export const parseAppendAnswer: Parser<TypeOf<typeof AppendAnswer>> = documentParser(
+  "answer to an append",
+  AppendAnswer,
+);
+export const parseEventsPage: Parser<TypeOf<typeof EventsPage>> = documentParser("list of events", EventsPage);
