@@ -957,6 +957,9 @@ importers:
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../ledger
+      '@sealane/receipt':
+        specifier: workspace:*
+        version: link:../receipt
       '@sealane/verify':
         specifier: workspace:*
         version: link:../verify

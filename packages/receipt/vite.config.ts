@@ -1,6 +1,6 @@
 /**
  * Builds three files that work alone: the element as `sealane-receipt.js`, the page `receipt.html`,
- * and `audit.html`, with which every auditor's file begins.
+ * and `audit.html`, with which every auditor's file begins. `viewer.js` exports its text.
  */
 import { createHash } from "node:crypto";
 import { defineConfig, type Plugin } from "vite";
@@ -31,6 +31,8 @@ function inline(name: string): Plugin {
       const isOpen = name === "audit.html";
       page.source = `${start}<script type="module">${code}</script>${isOpen ? "" : "</body></html>\n"}`;
       if (isOpen && /\n\s*\n|[^\n -~]/.test(page.source)) throw new Error("expected ASCII without blank lines");
+      const source = `export const VIEWER = ${JSON.stringify(page.source)};\n`;
+      if (isOpen) this.emitFile({ type: "asset", fileName: "viewer.js", source });
       delete bundle[script.fileName];
       delete bundle[sheet.fileName];
     },

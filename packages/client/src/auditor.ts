@@ -20,6 +20,7 @@ import { ClientError, malformed } from "./errors.js";
 import { refusal } from "./evidence.js";
 import type { TrustOptions } from "./evidence-types.js";
 import type { CallRequest, Client } from "./interface.js";
+import { ANY, OF_TRUST, warnOfUnknown } from "./known-options.js";
 import { badAnswer, type Trust, trustOf } from "./past.js";
 import { txIdText } from "./requests.js";
 
@@ -66,6 +67,7 @@ export class Auditor {
   /** @throws {ClientError} `malformed` if `saved` is not what `save` returns. */
   constructor(client: Omit<Client, "call">, options: AuditorOptions = {}) {
     if (typeof options !== "object") throw malformed("give the saved root as { saved }");
+    warnOfUnknown("Auditor", options, { saved: ANY, ...OF_TRUST });
     const { saved } = options;
     // An empty file must not start anew in silence.
     if (saved !== undefined && !isConsistencyReceipt(saved)) throw malformed("`saved` is not what `save` has returned");

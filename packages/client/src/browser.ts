@@ -1,15 +1,17 @@
 /** Entry point `@sealane/client` in browsers. It has the same names and types as `index.ts`. */
 import { browserPlatform } from "./browser/platform.js";
 import { ServiceClient } from "./client.js";
-import type { ConnectOptions, ProvingClient } from "./interface.js";
+import type { ConnectOptions } from "./interface.js";
+import type { RecordsClient } from "./records-client.js";
 
-export function connect(options: ConnectOptions): ProvingClient {
+export function connect(options: ConnectOptions): RecordsClient {
   return new ServiceClient(options, browserPlatform);
 }
 
 export { Decimal, isRecordKey, migrationOf } from "@sealane/wire/api";
 export { Auditor, ContradictionError } from "./auditor.js";
-export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";
+export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT } from "./client.js";
 export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, createClient } from "./deprecated.js";
 export { ClientError } from "./errors.js";
+export { URLS_MAX } from "./origins.js";
 export { Proofs } from "./proofs.js";

@@ -10,3 +10,8 @@ export interface CallOptions {
 
 /** A name, or a name with the roles that the rules of the application see. */
 export type NamedCaller = string | { readonly id: string; readonly roles?: readonly string[] | undefined };
+
+/** Leaves out all other options, for a call that is a part of another one. */
+export function callOptionsOf({ signal, timeoutMs, as }: CallOptions): CallOptions {
+  return { signal, timeoutMs, as };
+}

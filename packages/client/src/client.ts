@@ -1,12 +1,12 @@
 /**
- * The methods of a client. Each one makes a request and reads its answer. `Writer` and `Exchange`
- * do the rest.
+ * The methods of a client. Each one makes a request and reads its answer. `WritePath` and
+ * `Exchange` do the rest.
  */
 import { fieldsOf, fromUtf8, parseTxId } from "@sealane/wire";
 import {
-  BATCH_RECORDS_MAX,
   type Ballot,
   type BallotAnswer,
+  type BatchAnswer,
   exactNumber,
   type GovernanceState,
   type HistoricalEntry,
@@ -29,8 +29,10 @@ import {
   type RecordAnswer,
   type TxStatus,
 } from "@sealane/wire/api";
+import { parseAppendAnswer, parseEventsPage } from "@sealane/wire/internal";
 import type { Reply } from "@sealane/wire/session";
 import { fromHead, hasBody, json, parsePutAnswer, readBatch, withCommitStatus } from "./answers.js";
+import { type Batch, batchOf } from "./batch.js";
 import { batchAnswerOf } from "./batch-answer.js";
 import type { CallOptions } from "./call-options.js";
 import { FetchCarrier } from "./carriers/fetch-carrier.js";
@@ -38,9 +40,9 @@ import type { Platform } from "./carriers/platform.js";
 import { Sessions } from "./carriers/sessions.js";
 import { type Clock, systemClock, systemRandom } from "./clock.js";
 import { ClientError, malformed } from "./errors.js";
+import { appendPath, eventsOf, explainNoEvents, keyAppendedIn } from "./events.js";
 import type { ProofRequest, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
-import { Exchange, type Question } from "./exchange.js";
-import { Gatherer } from "./gatherer.js";
+import { Exchange } from "./exchange.js";
 import {
   type Book,
   type ChangesOptions,
@@ -54,7 +56,6 @@ import type {
   ConnectOptions,
   GetOptions,
   ListOptions,
-  ProvingClient,
   PutAnswer,
   PutManyOptions,
   PutManyResult,
@@ -62,11 +63,13 @@ import type {
   ReceiptOptions,
   RemoveOptions,
 } from "./interface.js";
-import { OpenWrites } from "./open-writes.js";
+import { warnOfConnect, warnOfUnknown } from "./known-options.js";
+import { originsOf } from "./origins.js";
+import type { AppendedEvent, AppendOptions, BatchRecord, EventsOptions, RecordsClient } from "./records-client.js";
+import type { ReportOptions } from "./report/options.js";
 import {
   conditionOf,
   get,
-  headersOf,
   jsonText,
   recordKey,
   recordPath,
@@ -76,33 +79,26 @@ import {
   withQuery,
   write,
 } from "./requests.js";
+import { type ValueWriter, valueWriter, when } from "./values.js";
 import type { Deadline } from "./waits.js";
-import { type OrderedWrite, WriteOrder } from "./write-order.js";
-import { isAsynchronous, type Rebuild, Writer, type WriteStatus } from "./writer.js";
+import { type Write, WritePath } from "./write-path.js";
+import { isAsynchronous, Writer, type WriteStatus } from "./writer.js";
 
 /** The default time limit for a call, including all retries. */
 export const TIMEOUT_MS_DEFAULT = 30_000;
 /** The default time limit for one attempt. A node waits for a commit for a shorter time. */
 export const ATTEMPT_TIMEOUT_MS_DEFAULT = 15_000;
-/** The most URLs that a client accepts. */
-export const URLS_MAX = 64;
 
 const NO_NAMES = "only an embedded ledger takes `as`. A service needs the credentials of a user";
 
-interface Way extends Pick<OrderedWrite<unknown>, "records"> {
-  readonly mayGather: boolean;
-}
-
-export class ServiceClient implements ProvingClient {
+export class ServiceClient implements RecordsClient {
   readonly #exchange: Exchange;
   readonly #writer: Writer;
-  readonly #order: WriteOrder;
-  readonly #gatherer: Gatherer | undefined;
-  readonly #open: OpenWrites | undefined;
+  readonly #writes: WritePath;
+  readonly #textOf: ValueWriter;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly #readNumber: NumberReader;
-  readonly #headers: ConnectOptions["headers"];
   readonly #folder: Platform["folder"];
   readonly serviceCertificate: string | undefined;
 
@@ -110,12 +106,13 @@ export class ServiceClient implements ProvingClient {
   constructor(options: ConnectOptions, platform: Platform) {
     if (options.attested && !platform.attests) throw malformed("`attested` needs Node.js");
     if (fieldsOf(options).as !== undefined) throw malformed(NO_NAMES);
+    warnOfConnect(platform.folder ? "open" : "connect", options);
     this.#clock = options.clock ?? platform.clock ?? systemClock;
     const random = options.random ?? systemRandom;
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
     this.#readNumber = options.numbers === "exact" ? exactNumber : plainNumber;
     this.serviceCertificate = options.serviceCertificate;
-    this.#headers = options.headers;
+    this.#textOf = valueWriter(options.schema);
     this.#folder = platform.folder;
     const origins = platform.folder ? [platform.folder.path] : originsOf(options.urls, platform.pageOrigin);
     const attemptTimeoutMs = duration(options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS_DEFAULT);
@@ -134,20 +131,19 @@ export class ServiceClient implements ProvingClient {
       explain: platform.folder?.explain,
     });
     this.#writer = new Writer(this.#exchange, this.#clock, random);
-    this.#order = new WriteOrder(this.#writer, this.#exchange, this.#clock);
-    this.#open = platform.folder && new OpenWrites();
-    const { clock } = options;
-    const afterTurn = clock === undefined ? platform.afterTurn : (then: () => void) => void clock.after(0, then);
-    if (options.gather === true) this.#gatherer = new Gatherer({ writer: this.#writer, clock: this.#clock, afterTurn });
+    const parts = { writer: this.#writer, exchange: this.#exchange, clock: this.#clock };
+    this.#writes = new WritePath(options, platform, parts);
   }
 
   async call(endpoint: string, request: CallRequest = {}): Promise<unknown> {
+    warnOfUnknown("call", request);
     const asked = requestTo(endpoint, request);
     const readAny = this.#values((value) => value);
     const question = { read: (reply: Reply) => (hasBody(reply) ? readAny(reply) : fromHead(asked, reply)), ...asked };
     const deadline = this.#deadline(request);
     if (asked.method === "GET") return this.#exchange.ask(question, deadline);
-    return this.#write(question, deadline, { records: recordsOf(asked, request.body), mayGather: mayGather(request) });
+    const records = recordsOf(asked, request.body);
+    return this.#writes.run({ question, records, mayGather: mayGather(request) }, deadline, isAsynchronous(asked.path));
   }
 
   close(): void {
@@ -161,57 +157,78 @@ export class ServiceClient implements ProvingClient {
 
   /** Only an embedded ledger keeps count of its writes. See `finish` of `OpenWrites`. */
   protected async finishWrites(): Promise<readonly unknown[]> {
-    return (await this.#open?.finish((txId) => this.waitForCommit(txId))) ?? [];
+    return (await this.#writes.open?.finish((txId) => this.waitForCommit(txId))) ?? [];
   }
 
   async put(key: string, value: unknown, options: PutOptions = {}): Promise<PutAnswer> {
+    warnOfUnknown("put", options);
     const deadline = this.#deadline(options);
     const query = [...(options.commit === "async" ? ["commit=async"] : []), ...conditionOf(options.if)].join("&");
     const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
-    const text = jsonText(value);
-    const question = write("PUT", path, `{"value":${text}}`, json(parsePutAnswer));
-    const way = { records: [key], mayGather: mayGather(options) };
-    return this.#write(question, deadline, way, async (txId, status, wasRepeated) => {
-      const written = { txId, status, created: options.if === "absent" };
-      if (!wasRepeated) return written;
-      const { results } = await batchAnswerOf(
-        this,
-        txId,
-        [[key, parseJsonNumbers(text, this.#readNumber)]],
-        this.#restOf(deadline),
-      );
-      if (results[0]?.result !== "unchanged") return written;
-      return { txId: results[0].txId, status, created: false, unchanged: true };
+    const writeOf = (text: string): Write<PutAnswer> => ({
+      question: write("PUT", path, `{"value":${text}}`, json(parsePutAnswer)),
+      records: [key],
+      mayGather: mayGather(options),
+      rebuild: async (txId, status, wasRepeated) => {
+        const written = { txId, status, created: options.if === "absent" };
+        if (!wasRepeated) return written;
+        const sent = parseJsonNumbers(text, this.#readNumber);
+        const { results } = await batchAnswerOf(this, txId, [[key, sent]], this.#restOf(deadline));
+        if (results[0]?.result !== "unchanged") return written;
+        return { txId: results[0].txId, status, created: false, unchanged: true };
+      },
+    });
+    return this.#writes.run(when(this.#textOf(value, "value"), writeOf), deadline, options.commit === "async");
+  }
+
+  async putMany(records: readonly BatchRecord[], options: PutManyOptions = {}): Promise<readonly PutManyResult[]> {
+    const deadline = this.#deadline(options);
+    const writeOf = ({ path, body, keys, isPlain }: Batch): Write<BatchAnswer> => {
+      const rebuild = (txId: string): Promise<BatchAnswer> => {
+        const sent = parseJsonNumbers(body, this.#readNumber) as { records: [string, unknown][] }; // it is our own text
+        return batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));
+      };
+      const question = write("POST", path, body, (reply) => readBatch(keys.length, reply));
+      return { question, records: keys, mayGather: false, rebuild: isPlain ? rebuild : undefined };
+    };
+    const { txId, results } = await this.#writes.run(when(batchOf(records, options, this.#textOf), writeOf), deadline);
+    return results.map((each) => {
+      if (each.result === "absent") return { result: "unchanged", txId };
+      return each.result === "written" ? { result: "written", txId } : each;
     });
   }
 
-  async putMany(
-    records: readonly (readonly [key: string, value: unknown])[],
-    options: PutManyOptions = {},
-  ): Promise<readonly PutManyResult[]> {
+  async append(value: unknown, options: AppendOptions = {}): Promise<{ key: string; txId: string }> {
+    const path = appendPath(options);
     const deadline = this.#deadline(options);
-    if (!Array.isArray(records) || !records.every(Array.isArray)) throw malformed("a batch is a list of [key, value]");
-    if (records.length > BATCH_RECORDS_MAX)
-      throw malformed(`a batch has at most ${BATCH_RECORDS_MAX} records, not ${records.length}`);
-    if (options.if !== undefined && options.if !== "absent") throw malformed('a batch takes only `if: "absent"`');
-    const pairs = records.map(([key, value]) => `[${JSON.stringify(recordKey(key))},${jsonText(value)}]`);
-    const body = `{"records":[${pairs.join()}]}`;
-    const path = options.if === "absent" ? "/records?if=absent" : "/records";
-    const question = write("POST", path, body, (reply) => readBatch(records.length, reply));
-    const way = { records: records.map(([key]) => key), mayGather: false };
-    const { txId, results } = await this.#write(question, deadline, way, (txId) => {
-      const sent = parseJsonNumbers(body, this.#readNumber) as { records: [string, unknown][] }; // it is our own text
-      return batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));
+    const writeOf = (text: string): Write<ReturnType<typeof parseAppendAnswer>> => ({
+      question: write("POST", path, `{"value":${text}}`, json(parseAppendAnswer)),
+      records: [],
+      mayGather: mayGather(options),
+      rebuild: async (txId, status) => ({ txId, status, key: await keyAppendedIn(this, txId, this.#restOf(deadline)) }),
     });
-    return results.map((each) => (each.result === "written" ? { result: "written", txId } : each));
+    const written = this.#writes.run(when(this.#textOf(value, "event"), writeOf), deadline);
+    const { key, txId } = await written.catch(explainNoEvents);
+    return { key, txId };
+  }
+
+  events(options: EventsOptions = {}): AsyncGenerator<AppendedEvent, void, undefined> {
+    return eventsOf(options, (path) => this.#get(path, this.#values(parseEventsPage), options));
+  }
+
+  /** Only the clients of Node.js make reports, so that no bundle of a page has their large viewer. */
+  async report(_options?: ReportOptions): Promise<ReadableStream<Uint8Array>> {
+    throw malformed("`report` needs Node.js. Let your server make the file");
   }
 
   async get(key: string, options: GetOptions = {}): Promise<RecordAnswer> {
+    warnOfUnknown("get", options);
     const path = recordPath(key) + (options.consistency === "serializable" ? "?consistency=serializable" : "");
     return this.#get(path, this.#values(parseRecordAnswer), options);
   }
 
   async remove(key: string, options: RemoveOptions = {}): Promise<boolean> {
+    warnOfUnknown("remove", options);
     const path = [recordPath(key), ...conditionOf(options.if)].join("?");
     const deadline = this.#deadline(options);
     const lost = async (txId: string, status: WriteStatus, wasRepeated?: boolean) => {
@@ -221,11 +238,13 @@ export class ServiceClient implements ProvingClient {
       return { txId, status, removed: !done };
     };
     const read = json((value) => parseRemoveAnswer(withCommitStatus(value)));
-    const way = { records: [key], mayGather: mayGather(options) };
-    return (await this.#write(write("DELETE", path, "", read), deadline, way, lost)).removed;
+    const way = { question: write("DELETE", path, "", read), records: [key], mayGather: mayGather(options) };
+    return (await this.#writes.run({ rebuild: lost, ...way }, deadline)).removed;
   }
 
-  async *list({ prefix, after, order, ...options }: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
+  async *list(options: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
+    warnOfUnknown("list", options);
+    const { prefix, after, order } = options;
     for (let next = after; ; ) {
       const path = withQuery("/records", { prefix, after: next, order });
       const page = await this.#get(path, this.#values(parseRecordsPage), options);
@@ -236,14 +255,17 @@ export class ServiceClient implements ProvingClient {
   }
 
   async status(txId: string, options: CallOptions = {}): Promise<TxStatus> {
+    warnOfUnknown("status", options);
     return this.#writer.status(txId, this.#deadline(options));
   }
 
   async waitForCommit(txId: string, options: CallOptions = {}): Promise<void> {
+    warnOfUnknown("waitForCommit", options);
     await this.#writer.waitForCommit(txId, this.#deadline(options));
   }
 
   async receipt(txId: string, options: ReceiptOptions = {}): Promise<VerifiedReceipt> {
+    warnOfUnknown("receipt", options);
     const { form = "json", serviceCertificate = this.serviceCertificate } = options;
     if (serviceCertificate === undefined) throw malformed("a receipt needs the option `serviceCertificate`");
     const path = withQuery(`/tx/${txIdText(txId)}/receipt`, { form });
@@ -252,10 +274,12 @@ export class ServiceClient implements ProvingClient {
   }
 
   async proof(subject: Subject, options: ProofRequest = {}): Promise<VerifiedProof> {
+    warnOfUnknown("proof", options);
     return (await loadEvidence()).getProof(this, subject, options);
   }
 
   history(key: string, options: RangeOptions = {}): AsyncGenerator<RecordChange, void, undefined> {
+    warnOfUnknown("history", options);
     return pages(
       `${recordPath(key)}/history`,
       options,
@@ -264,7 +288,9 @@ export class ServiceClient implements ProvingClient {
     );
   }
 
-  changes({ prefix = "", ...options }: ChangesOptions = {}): AsyncGenerator<RecordsChange, void, undefined> {
+  changes(options: ChangesOptions = {}): AsyncGenerator<RecordsChange, void, undefined> {
+    warnOfUnknown("changes", options);
+    const { prefix = "" } = options;
     const path = withQuery("/changes", { prefix });
     return pages(
       path,
@@ -275,50 +301,36 @@ export class ServiceClient implements ProvingClient {
   }
 
   entries(options: RangeOptions = {}): AsyncGenerator<HistoricalEntry, void, undefined> {
+    warnOfUnknown("entries", options);
     return pages("/tx", options, this.#book(json(parseEntriesPage), options), ({ entries }) => entries);
   }
 
   async entry(txId: string, options: CallOptions = {}): Promise<HistoricalEntry> {
+    warnOfUnknown("entry", options);
     const entry = await this.#get(`/tx/${txIdText(txId)}/entry`, json(parseHistoricalEntry), options);
     if (entry.txId === txId) return entry;
     throw new ClientError("bad-answer", `a node sent the entry of ${entry.txId}, not of ${txId}`, { retryable: false });
   }
 
   async state(options: CallOptions = {}): Promise<NodeState> {
+    warnOfUnknown("state", options);
     return this.#get("/node/state", json(parseNodeState), options);
   }
 
   async network(options: CallOptions = {}): Promise<NetworkState> {
+    warnOfUnknown("network", options);
     return this.#get("/node/network", json(parseNetworkState), options);
   }
 
   async governance(options: CallOptions = {}): Promise<GovernanceState> {
+    warnOfUnknown("governance", options);
     return this.#get("/governance", json(parseGovernanceState), options);
   }
 
   async ballot(ballot: Ballot, options: CallOptions = {}): Promise<BallotAnswer> {
+    warnOfUnknown("ballot", options);
     const question = write("POST", "/governance/ballots", jsonText(ballot), json(parseBallotAnswer));
-    return this.#write(question, this.#deadline(options), { records: [], mayGather: false });
-  }
-
-  /** A write waits for its turn, and then leaves with others or alone. */
-  #write<T>(question: Question<T>, given: Deadline, way: Way, rebuild?: Rebuild<T>): Promise<T> {
-    const gatherer = way.mayGather && this.#gatherer?.takes(question) ? this.#gatherer : undefined;
-    const deadline = gatherer !== undefined || this.#order.mustWait(way.records) ? this.#withHeaders(given) : given;
-    const send = (): Promise<T> => {
-      if (gatherer === undefined) this.#gatherer?.flush();
-      return (gatherer ?? this.#writer).write(question, deadline, rebuild);
-    };
-    const ordered = { records: way.records, request: question, deadline, send };
-    if (this.#open === undefined) return this.#order.run(ordered);
-    return this.#open.add(() => this.#order.run(ordered), isAsynchronous(question.path), given.signal);
-  }
-
-  /** The option `headers` may depend on who calls. So it runs now for a write that leaves later. */
-  #withHeaders(deadline: Deadline): Deadline {
-    if (this.#headers === undefined) return deadline;
-    const { atMs, signal } = deadline;
-    return { atMs, signal, headers: { ...headersOf(this.#headers()), ...deadline.headers }, hasAllHeaders: true };
+    return this.#writes.run({ question, records: [], mayGather: false }, this.#deadline(options));
   }
 
   async #get<T>(path: string, read: (reply: Reply) => T, options: CallOptions): Promise<T> {
@@ -335,7 +347,7 @@ export class ServiceClient implements ProvingClient {
     return {
       page: (path, headers) => this.#exchange.ask({ ...get(path, read), headers }, this.#deadline(options)),
       watch: (path, headers) => this.#exchange.watch({ ...get(path, read), headers }, this.#deadline(options)),
-      status: (txId) => this.status(txId, options),
+      status: (txId) => this.#writer.status(txId, this.#deadline(options)),
     };
   }
 
@@ -360,19 +372,6 @@ function mayGather({ signal, timeoutMs }: CallOptions): boolean {
 function loadEvidence(): Promise<typeof import("./evidence.js")> {
   return import("./evidence.js").catch((cause: unknown) => {
     throw new ClientError("unreachable", "the page could not load the verifier", { retryable: true, cause });
-  });
-}
-
-function originsOf(urls: readonly string[], pageOrigin: string | undefined): readonly string[] {
-  if (urls.length === 0 || urls.length > URLS_MAX)
-    throw malformed(`a client needs 1 to ${URLS_MAX} URLs, not ${urls.length}`);
-  return urls.map((text) => {
-    const url = URL.canParse(text) ? new URL(text) : undefined;
-    const isSafe = url?.protocol === "https:" || (url !== undefined && url.origin === pageOrigin);
-    if (!isSafe || url.href !== `${url.origin}/`) {
-      throw malformed(`"${text}" is not a node's URL, such as https://127.0.0.1:8001`);
-    }
-    return url.origin;
   });
 }
 

@@ -1,8 +1,14 @@
 /** Entry point `@sealane/client` in Node. `browser.ts` replaces it in browsers. */
-import { ServiceClient } from "./client.js";
+import type { Schema } from "@sealane/wire/api";
 import type { ApplicationClient, ConnectOptions, ProvingClient } from "./interface.js";
+import { NodeClient } from "./node/node-client.js";
 import { nodePlatform } from "./node/platform.js";
+import type { RecordsClient } from "./records-client.js";
 
+/** Connects to a service, and checks and types the values of its records with a schema. */
+export function connect<Input, Output>(
+  options: ConnectOptions & { readonly schema: Schema<Input, Output> },
+): RecordsClient<Input, Output>;
 /**
  * Connects to a service. It opens the first connection with the first call.
  * @throws {ClientError} `malformed` when an option is invalid.
@@ -10,7 +16,7 @@ import { nodePlatform } from "./node/platform.js";
  * const client = connect({ urls: ["https://127.0.0.1:8001"], serviceCertificate });
  * const { txId } = await client.put("ship-1", { name: "Vega" });
  */
-export function connect(options: ConnectOptions): ProvingClient;
+export function connect(options: ConnectOptions): RecordsClient;
 /**
  * Connects to a service whose application has the type `App`. Import only its type, so that no code
  * of the application gets into your program.
@@ -21,14 +27,14 @@ export function connect(options: ConnectOptions): ProvingClient;
  */
 export function connect<App>(options: ConnectOptions): ApplicationClient<App>;
 export function connect(options: ConnectOptions): ProvingClient {
-  return new ServiceClient(options, nodePlatform(options));
+  return new NodeClient(options, nodePlatform(options));
 }
 
 export { Decimal, isRecordKey, migrationOf } from "@sealane/wire/api";
 export { Auditor, type AuditorOptions, ContradictionError } from "./auditor.js";
 export type { CallOptions, NamedCaller } from "./call-options.js";
 export type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
-export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT, URLS_MAX } from "./client.js";
+export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT } from "./client.js";
 export type { Clock } from "./clock.js";
 export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, type ClientOptions, createClient } from "./deprecated.js";
 export { ClientError, type ClientErrorCode, type ClientErrorDetails } from "./errors.js";
@@ -60,4 +66,7 @@ export type {
   RemoveOptions,
   RequestTo,
 } from "./interface.js";
+export { URLS_MAX } from "./origins.js";
 export { type AtOptions, type ExportOptions, type ExportPage, Proofs, type StateOptions } from "./proofs.js";
+export type { AppendedEvent, AppendOptions, BatchRecord, EventsOptions, RecordsClient } from "./records-client.js";
+export type { ReportOptions } from "./report/options.js";

@@ -9,6 +9,7 @@ import type {
   NetworkState,
   NodeState,
   RecordAnswer,
+  Schema,
   TxStatus,
 } from "@sealane/wire/api";
 import type { Headers } from "@sealane/wire/session";
@@ -24,6 +25,7 @@ import type {
   VerifiedReceipt,
 } from "./evidence-types.js";
 import type { ChangesOptions, RangeOptions, RecordChange, RecordsChange } from "./history.js";
+import type { Reporting } from "./report/options.js";
 
 export interface ConnectOptions {
   /** The nodes' URLs, such as "https://127.0.0.1:8001". The client tries the first one first. */
@@ -64,6 +66,11 @@ export interface ConnectOptions {
    * they share a transaction id and a time (docs/applications.md#many-writes-at-once).
    */
   readonly gather?: boolean | undefined;
+  /**
+   * Any Standard Schema. It checks each value of `append`, `put` and `putMany`, and what it returns
+   * is stored. It also types what you read, but it does not check that again.
+   */
+  readonly schema?: Schema | undefined;
   /** The time limit for a call, including all retries. Default 30,000. */
   readonly timeoutMs?: number | undefined;
   /** The time limit for one attempt at one node. Default 15,000. */
@@ -165,12 +172,14 @@ export interface PutManyOptions extends CallOptions {
    * the same value, and otherwise `conflict`. Only `written` means that this call created one.
    */
   readonly if?: "absent" | undefined;
+  /** All or nothing. If one condition does not hold, the call fails with `conflict`. */
+  readonly atomic?: boolean | undefined;
 }
 
 /** What `putMany` did with one record. */
 export type PutManyResult =
   | {
-      /** `unchanged` means that the record had this value already. */
+      /** `unchanged` means that the record had this value already, or was not there to remove. */
       readonly result: "written" | "unchanged";
       /** The id of the transaction that wrote the value. It is committed. */
       readonly txId: string;
@@ -180,7 +189,7 @@ export type PutManyResult =
 /**
  * A client that knows the endpoints of an application. `App` is the type of what `defineApp` made.
  */
-export interface ApplicationClient<App> extends Omit<ProvingClient, "call"> {
+export interface ApplicationClient<App> extends Omit<ProvingClient, "call">, Reporting {
   /**
    * Sends a request to an endpoint of the application, like `call` of every client. The compiler
    * knows the names of the endpoints, what they take and what they return.
@@ -224,7 +233,7 @@ type Part<Name extends string, T> = [keyof T] extends [never]
 
 type ArgumentsOf<Request> = Partial<Request> extends Request ? [request?: Request] : [request: Request];
 
-/** What `connect` returns. It stands apart from `Client`, which programs implement for tests. */
+/** What every client has. It stands apart from `Client`, which programs implement for tests. */
 export interface ProvingClient extends Client {
   /**
    * Gets and verifies the proof of what a key said, who wrote it and when. Only the application

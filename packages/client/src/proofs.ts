@@ -26,7 +26,7 @@ import {
 import { errorCode, fieldsOf, WireError } from "@sealane/wire";
 import { type KeyHistoryPage, parseKeyHistoryPage, writeJson } from "@sealane/wire/api";
 import { Auditor } from "./auditor.js";
-import type { CallOptions } from "./call-options.js";
+import { type CallOptions, callOptionsOf } from "./call-options.js";
 import { systemClock } from "./clock.js";
 import { endpointPath } from "./endpoint-path.js";
 import { malformed } from "./errors.js";
@@ -34,6 +34,7 @@ import { getProof, refusal } from "./evidence.js";
 import type { At, Subject, TrustOptions, VerifiedProof } from "./evidence-types.js";
 import { type Book, pages, type RangeOptions, type RecordChange } from "./history.js";
 import type { Client } from "./interface.js";
+import { ANY, FLAG, OF_A_CALL, OF_TRUST, warnOfUnknown } from "./known-options.js";
 import {
   askPast,
   askProof,
@@ -48,8 +49,8 @@ import {
   timeOf,
   trustOf,
 } from "./past.js";
+import { endOfPeriod } from "./period-end.js";
 import { serviceReference } from "./reference.js";
-import { Waits } from "./waits.js";
 
 export type { At, ExportFacts, ProofFacts, ProvenChange, StateFacts, Subject, VerifiedProof };
 /** Its `time` is ISO 8601 in UTC. Entries that a release before 0.3.0 has written have none. */
@@ -57,11 +58,6 @@ export type TimedChange = RecordChange;
 export type ProofsOptions = TrustOptions;
 
 type ProofKind = "proof" | "audit-file" | "state-file";
-
-/** A receipt has the time of the service in whole seconds. */
-const SECOND_MS = 1_000;
-/** This is the 10 s by which clocks may differ, and the second that a signed time leaves out. */
-const CLOCK_AHEAD_MS_MAX = 11_000;
 
 export interface AtOptions extends CallOptions {
   /**
@@ -119,6 +115,7 @@ export class Proofs {
   readonly #trust: Trust;
 
   constructor(client: Omit<Client, "call">, options: ProofsOptions = {}) {
+    warnOfUnknown("Proofs", options, OF_TRUST);
     this.#client = client as Client; // a typed client has `call` too, with narrower types
     this.#trust = trustOf(client, options);
   }
@@ -128,26 +125,32 @@ export class Proofs {
    * @returns undefined if the key had no change until then.
    */
   async at(subject: Subject, at: At, { onMigration, ...options }: AtOptions = {}): Promise<TimedChange | undefined> {
+    warnOfUnknown("at", options, { onMigration: ANY, ...OF_A_CALL });
     const query = { at: momentText(at), ...marksOf(subject) };
-    const { change, before } = fieldsOf(await askPast(this.#client, historyPath(subject), { ...options, query }));
+    const { change, before } = fieldsOf(
+      await askPast(this.#client, historyPath(subject), { ...callOptionsOf(options), query }),
+    );
     if (typeof before === "string") onMigration?.(before);
     return change === null ? undefined : readPage({ changes: [change], from: 1, to: 1, next: null }).changes[0];
   }
 
   /** Like `history` of a client, but each change has its time. */
   history(subject: Subject, options: RangeOptions = {}): AsyncGenerator<TimedChange, void, undefined> {
+    warnOfUnknown("history", options);
+    const call = callOptionsOf(options);
     const query = { times: "true", ...marksOf(subject) };
     const page: Book<KeyHistoryPage>["page"] = async (path, headers) =>
-      readPage(await this.#client.call(`GET ${path}`, { ...options, query, headers }));
+      readPage(await this.#client.call(`GET ${path}`, { ...call, query, headers }));
     async function* watch(...asked: Parameters<typeof page>) {
       yield await page(...asked);
     }
-    const status = (txId: string) => this.#client.status(txId, options);
+    const status = (txId: string) => this.#client.status(txId, call);
     return pages(historyPath(subject), options, { page, watch, status }, ({ changes }) => changes);
   }
 
   /** @deprecated Use `proof` of the client. */
   proof(subject: Subject, options: CallOptions & { readonly at?: At | undefined } = {}): Promise<VerifiedProof> {
+    warnOfUnknown("proof", options);
     return getProof(this.#client, subject, { ...options, ...this.#trust });
   }
 
@@ -158,14 +161,9 @@ export class Proofs {
    * @example
    * const until = await proofs.endOfPeriod();
    */
-  async endOfPeriod({ until, ...options }: CallOptions & { readonly until?: Date | undefined } = {}): Promise<Date> {
-    const untilMs = until === undefined ? Number.POSITIVE_INFINITY : until.getTime();
-    if (Number.isNaN(untilMs)) throw malformed('"until" is an invalid Date');
-    const { issuedAt } = await new Auditor(this.#client, this.#trust).check(options);
-    const aheadMs = untilMs - issuedAt * SECOND_MS;
-    const waitMs = aheadMs <= CLOCK_AHEAD_MS_MAX ? aheadMs : SECOND_MS;
-    if (waitMs > 0) await new Waits(systemClock).pause(Math.max(waitMs, SECOND_MS), options.signal);
-    return new Date(issuedAt * SECOND_MS + waitMs);
+  async endOfPeriod(options: CallOptions & { readonly until?: Date | undefined } = {}): Promise<Date> {
+    warnOfUnknown("endOfPeriod", options, { until: ANY, ...OF_A_CALL });
+    return endOfPeriod(this.#client, this.#trust, options, systemClock);
   }
 
   /**
@@ -174,6 +172,7 @@ export class Proofs {
    * for await (const { page, facts } of proofs.pages({ since, until })) save(page);
    */
   async *pages({ since, until, ...options }: ExportOptions): AsyncGenerator<ExportPage, void> {
+    warnOfUnknown("pages", options, { since: ANY, until: ANY, prefix: ANY, endpoint: ANY, record: FLAG, ...OF_A_CALL });
     const sinceMs = timeOf(since);
     const untilMs = timeOf(until);
     if (sinceMs >= untilMs) throw malformed('"since" must be before "until"');
@@ -191,6 +190,7 @@ export class Proofs {
    * for await (const { page } of proofs.state({ at: new Date("2025-12-31T23:59:59.999Z") })) save(page);
    */
   async *state({ at, ...options }: StateOptions): AsyncGenerator<ExportPage<StateFacts>, void> {
+    warnOfUnknown("state", options, { at: ANY, prefix: ANY, endpoint: ANY, ...OF_A_CALL });
     const atMs = timeOf(at);
     for await (const each of this.#checked(new StateCheck(this.#trust), { at: at.toISOString() }, options)) {
       if (each.facts && each.facts.at !== atMs) throw otherQuestion("time");
@@ -219,7 +219,7 @@ export class Proofs {
     const path = endpointPath(endpoint ?? "/changes");
     for (let cursor: string | undefined; ; ) {
       const query = { ...question, prefix, cursor };
-      const page = writeJson(await askProof(this.#client, path, { ...options, query }, record));
+      const page = writeJson(await askProof(this.#client, path, { ...callOptionsOf(options), query }, record));
       const changes = await check.add(page).catch(refuse);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);
@@ -246,6 +246,8 @@ export class Proofs {
     file: Uint8Array | string,
     { asked, level, witnesses, isKnownViewer, ...options }: ConfirmOptions & Demands = {},
   ): Promise<Verdict<ProofKind>> {
+    const known = { asked: ANY, level: ANY, witnesses: ANY, isKnownViewer: ANY, endpoint: ANY, ...OF_A_CALL };
+    warnOfUnknown("verify", options, known);
     const kinds = ["proof", "audit-file", "state-file"] as const;
     const demands = { kinds, asked, level, witnesses, isKnownViewer, now: Date.now() };
     const part = await anchoredPart(file).catch(unlessRefusal);

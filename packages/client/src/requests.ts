@@ -94,7 +94,7 @@ export function recordsOf({ method, path }: Request, body: unknown): string[] {
   const [target = ""] = path.split("?");
   if (method === "POST") {
     const { records } = fieldsOf(target === "/records" ? body : undefined);
-    return Array.isArray(records) ? records.map((pair) => `${fieldsOf(pair)[0]}`) : [];
+    return Array.isArray(records) ? records.map((item) => `${fieldsOf(item)[0] ?? fieldsOf(item).key}`) : [];
   }
   const [, key] = /^\/records\/([^/]+)$/.exec(target) ?? [];
   try {

@@ -6,11 +6,13 @@ import { join } from "node:path";
 import { performance } from "node:perf_hooks";
 import { clearTimeout, setTimeout } from "node:timers";
 import type { VerifiedProof } from "@sealane/client";
+import type { Anchoring } from "@sealane/client/report/internal";
 import type { Publisher, Round } from "@sealane/operate";
-import type { VerifyOptions } from "@sealane/verify";
+import type { FileContent, VerifyOptions } from "@sealane/verify";
 import type { WitnessPolicy } from "@sealane/verify/parts";
 import { errorCode, errorMessage, safeText } from "@sealane/wire";
 import { pause } from "./clocks.js";
+import { anchorsIn, type FolderAnchors } from "./folder-log.js";
 import { atIdleEnd } from "./idle-end.js";
 import { TIMER_MS_MAX } from "./in-time.js";
 import { listener } from "./listener.js";
@@ -30,7 +32,7 @@ export interface CheckpointOptions {
   readonly policy?: string | undefined;
   /** The log's name for ever, such as `example.com/invoices`. Default: a random one. */
   readonly origin?: string | undefined;
-  /** The time between two rounds. `proof` and `close` also run one if it is due. Default: 1 h. */
+  /** The time between two rounds. `proof`, `report` and `close` run one too. Default: 1 h. */
   readonly everyMs?: number | undefined;
   /** Hears of each authority or witness that fails. Default: a warning of the process. */
   readonly onError?: ((error: Error) => void) | undefined;
@@ -48,6 +50,7 @@ export class Checkpoints {
   /** The last round, and the one that has not begun yet. All who come meanwhile share that one. */
   #last: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
+  #lastProblem: string | undefined;
 
   private constructor(ledger: SameLedger, options: CheckpointOptions, policy: WitnessPolicy | undefined) {
     this.#ledger = ledger;
@@ -102,23 +105,11 @@ export class Checkpoints {
   ): Promise<VerifiedProof> {
     const { proof } = alone;
     const { verify } = await import("@sealane/verify");
-    const { addWitnesses, lastSeqnoOf, parseCheckpoint, readNote, timestampsFor } = await import(
-      "@sealane/verify/parts"
-    );
-    const log = (await import("@sealane/operate/in-folder/internal")).localLog(join(this.#folder, "log"));
-    const last = await lastSeqnoOf(proof);
-    const look = async () => {
-      const note = await readNote(log);
-      const timestamps = await timestampsFor(proof, log, note);
-      const covers = (text: string): boolean => Number(text.split("\n")[1]) > last;
-      const isStamped = this.#authorities.length === 0 || timestamps.some(({ checkpoint }) => covers(checkpoint));
-      return { note, timestamps, isWhole: isStamped && parseCheckpoint(note).size > last };
-    };
+    const { addWitnesses } = await import("@sealane/verify/parts");
     try {
-      const first = await look().catch(() => undefined); // The round mends that, or reports it.
-      const found = first?.isWhole === true ? first : await this.#round().then(look);
+      const found = await this.#anchorsFor(() => proof);
       let text = "";
-      for await (const part of addWitnesses(proof, log, found.note, found.timestamps)) text += part;
+      for await (const part of addWitnesses(proof, found.log, found.note, found.timestamps)) text += part;
       const whole = text.trimEnd();
       const verdict = await verify(whole, { ...trust, kinds: ["proof"] });
       if (verdict.error !== undefined) throw verdict.error;
@@ -129,10 +120,32 @@ export class Checkpoints {
     }
   }
 
+  /** A report leaves the program at once. So it fails if it lacks what the program has asked for. */
+  get anchoring(): Anchoring {
+    const find: Anchoring["find"] = async (file) => {
+      const found = await this.#anchorsFor(file);
+      if (this.#isWhole(found)) return found;
+      throw new Error(this.#lastProblem ?? "the log does not have its last entries yet");
+    };
+    return { policy: this.#policy, find };
+  }
+
+  /** Runs a round first if the log lacks something. */
+  async #anchorsFor(file: () => FileContent): Promise<FolderAnchors> {
+    const look = () => anchorsIn(this.#folder, file);
+    const first = await look().catch(() => undefined); // The round mends that, or reports it.
+    return first !== undefined && this.#isWhole(first) ? first : this.#round().then(look);
+  }
+
+  #isWhole({ isPublished, isStamped }: FolderAnchors): boolean {
+    return isPublished && (isStamped || this.#authorities.length === 0);
+  }
+
   /** Never rejects. */
   #round(): Promise<void> {
     this.#next ??= this.#last.then(async () => {
       this.#next = undefined;
+      this.#lastProblem = undefined;
       await this.#publish().catch((cause: unknown) =>
         this.#report(`no checkpoint was made: ${errorMessage(cause)}`, cause),
       );
@@ -175,6 +188,7 @@ export class Checkpoints {
   }
 
   #report(text: string, cause?: unknown): void {
-    this.#onError(new Error(safeText(text), { cause }));
+    this.#lastProblem = safeText(text);
+    this.#onError(new Error(this.#lastProblem, { cause }));
   }
 }

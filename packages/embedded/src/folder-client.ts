@@ -5,6 +5,7 @@ import type {
   ConnectOptions,
   ProofRequest,
   ReceiptOptions,
+  ReportOptions,
   Subject,
   VerifiedProof,
   VerifiedReceipt,
@@ -15,6 +16,7 @@ import { Access, type HoldingOptions } from "./access.js";
 import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
 import { BACK_MS_MAX, warnOfEarlierClock } from "./clocks.js";
 import { explainOpen, unusable } from "./explain.js";
+import { earlierStamps } from "./folder-log.js";
 import { inTime } from "./in-time.js";
 import { untilMigrated } from "./migrated.js";
 import { removeTemporary } from "./temporary.js";
@@ -75,6 +77,12 @@ export class FolderClient extends ServiceClient {
     const plain = await super.proof(subject, options);
     const { serviceCertificate = this.serviceCertificate, crypto } = options ?? {};
     return this.#checkpoints === undefined ? plain : this.#checkpoints.addTo(plain, { serviceCertificate, crypto });
+  }
+
+  override async report(options: ReportOptions = {}): Promise<ReadableStream<Uint8Array>> {
+    await this.#renewCertificate(options?.timeoutMs);
+    const { makeReport } = await import("@sealane/client/report/internal");
+    return makeReport(this, options, this.#checkpoints?.anchoring ?? earlierStamps(this.#path));
   }
 
   // This client also has a folder to give up, which takes time.

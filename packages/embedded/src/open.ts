@@ -1,9 +1,10 @@
 /** Opens a folder, and returns the client for it. */
 
 import { fileURLToPath } from "node:url";
-import type { ApplicationClient, ConnectOptions, NamedCaller, ProvingClient } from "@sealane/client";
+import type { ApplicationClient, ConnectOptions, NamedCaller, ProvingClient, RecordsClient } from "@sealane/client";
 import type { App, NodeEvent } from "@sealane/node";
 import { fieldsOf } from "@sealane/wire";
+import type { Schema } from "@sealane/wire/api";
 import type { CheckpointOptions } from "./checkpoints.js";
 import { checkedClock } from "./clocks.js";
 import { FolderClient } from "./folder-client.js";
@@ -12,7 +13,7 @@ import { headersFor } from "./naming.js";
 import { folderFor } from "./next-js.js";
 import { makeTemporary, removeTemporary } from "./temporary.js";
 
-export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers" | "gather"> {
+export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers" | "gather" | "schema"> {
   /**
    * From `defineApp`. All processes on a folder need the same one. Default: JSON records by key.
    */
@@ -57,7 +58,7 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
     close(): Promise<void>;
   };
 
-const NAMES = "app as checkpoints clock cacheBytes observer numbers timeoutMs headers gather".split(" ");
+const NAMES = "app as schema checkpoints clock cacheBytes observer numbers timeoutMs headers gather".split(" ");
 
 /**
  * Opens the ledger in a folder. If the folder has no ledger, this creates one. Several processes of
@@ -66,15 +67,19 @@ const NAMES = "app as checkpoints clock cacheBytes observer numbers timeoutMs he
  * `unreachable` or `timeout`, or that of a node which cannot start.
  * @example
  * const ledger = await open("./ledger", { as: "ada" });
- * await ledger.put("invoice-1", { total: 900 });
- * const { proof } = await ledger.proof("invoice-1");
+ * const { key } = await ledger.append({ action: "invoice.approved", total: 900 });
+ * const { proof } = await ledger.proof(key);
  * await ledger.close();
  */
 export function open<A extends App>(
   folder: string | URL,
   options: OpenOptions & { readonly app: A },
 ): Promise<Embedded<ApplicationClient<A>>>;
-export function open(folder: string | URL, options?: OpenOptions): Promise<Embedded<ProvingClient>>;
+export function open<Input, Output>(
+  folder: string | URL,
+  options: OpenOptions & { readonly schema: Schema<Input, Output> },
+): Promise<Embedded<RecordsClient<Input, Output>>>;
+export function open(folder: string | URL, options?: OpenOptions): Promise<Embedded<RecordsClient>>;
 export async function open(folder: string | URL, options: OpenOptions = {}): Promise<Embedded<ProvingClient>> {
   const start = checked("open", options, [...NAMES, "create", "visit"]);
   // Jest gives a test its own classes, so `instanceof` would fail.
@@ -95,7 +100,10 @@ export async function open(folder: string | URL, options: OpenOptions = {}): Pro
 export function openTemporary<A extends App>(
   options: TemporaryOptions & { readonly app: A },
 ): Promise<Embedded<ApplicationClient<A>>>;
-export function openTemporary(options?: TemporaryOptions): Promise<Embedded<ProvingClient>>;
+export function openTemporary<Input, Output>(
+  options: TemporaryOptions & { readonly schema: Schema<Input, Output> },
+): Promise<Embedded<RecordsClient<Input, Output>>>;
+export function openTemporary(options?: TemporaryOptions): Promise<Embedded<RecordsClient>>;
 export async function openTemporary(options: TemporaryOptions = {}): Promise<Embedded<ProvingClient>> {
   if (typeof options !== "object") throw new TypeError("openTemporary takes no folder, only options");
   const start = checked("openTemporary", options, NAMES);
@@ -112,6 +120,11 @@ function checked(name: string, options: OpenOptions, names: readonly string[]) {
   if (unknown !== undefined) throw new TypeError(`${name} has no option "${unknown}". It has ${names.join(", ")}`);
   const { app, as, checkpoints, clock, cacheBytes, create = true, observer, visit = false, headers, ...rest } = options;
   if (app !== undefined && !Array.isArray(app?.routes)) throw new TypeError('"app" must come from `defineApp`');
+  if (
+    rest.schema !== undefined &&
+    app?.routes.every(({ segments: [first] }) => first !== "records" && first !== "events")
+  )
+    throw new TypeError('"schema" checks records, and this "app" has none. Give its endpoints a schema as `body`');
   if (typeof create !== "boolean") throw new TypeError('"create" must be true or false');
   const named = as === undefined ? undefined : headersFor(as);
   const settings = { ...rest, urls: [], headers: named ? () => ({ ...headers?.(), ...named }) : headers };

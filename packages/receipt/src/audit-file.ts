@@ -1,10 +1,8 @@
 /** The auditor's file with its viewer. `@sealane/verify` describes and checks the data in it. */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { VIEWER } from "@sealane/receipt/viewer/internal";
 import { DATA_START, firstLine, readAuditLines } from "@sealane/verify/parts";
 
-/** The build creates it. This relative path works from `src` and from `dist`. */
-const VIEWER = new URL("../dist/audit.html", import.meta.url);
 /** The SHA-256 of the viewer of each earlier release. */
 const EARLIER_VIEWERS = [
   "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985", // 0.3.0
@@ -38,12 +36,12 @@ export interface AuditFileOptions {
  */
 export function auditFileStart(serviceCertificate: string, options: AuditFileOptions = {}): string {
   const { version, title, issuer } = options;
-  return `${ownViewer()}\n${DATA_START}\n${firstLine(serviceCertificate, { version, title, issuer })}`;
+  return `${VIEWER}\n${DATA_START}\n${firstLine(serviceCertificate, { version, title, issuer })}`;
 }
 
 /** Whether this release, or an earlier one, writes exactly this viewer. */
 export function isOwnViewer(viewer: string): boolean {
-  return viewer === ownViewer() || EARLIER_VIEWERS.includes(createHash("sha256").update(viewer).digest("hex"));
+  return viewer === VIEWER || EARLIER_VIEWERS.includes(createHash("sha256").update(viewer).digest("hex"));
 }
 
 /**
@@ -59,13 +57,4 @@ export function readAuditFile(
   return readAuditLines(chunks, ({ viewer, serviceCertificate }) =>
     onStart?.({ serviceCertificate, hasOwnViewer: isOwnViewer(viewer) }),
   );
-}
-
-/** It has no blank line. */
-function ownViewer(): string {
-  try {
-    return readFileSync(VIEWER, "utf8");
-  } catch (cause) {
-    throw new Error("the page for auditors is not built. Run pnpm build first", { cause });
-  }
 }

@@ -64,7 +64,8 @@ export function checkDependencies(
       for (const { specifier } of imports) {
         if (specifier.startsWith(".") || specifier.startsWith("node:")) continue;
         const name = packageName(specifier);
-        if (!(name in declared)) violations.push(`${file}: ${name} is not among the package's dependencies`);
+        if (!(name in declared) && name !== manifest.name)
+          violations.push(`${file}: ${name} is not among the package's dependencies`);
       }
     }
   }

@@ -267,6 +267,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
       workspace: [
         "@sealane/client",
         "@sealane/client/platform",
+        "@sealane/client/report",
         "@sealane/node",
         "@sealane/node/app",
         "@sealane/node/embedded",
@@ -283,7 +284,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
   ],
   "packages/client": [
     beside(client, "src/index.ts", {
-      workspace: [...client.workspace, "@sealane/crypto/files"],
+      workspace: [...client.workspace, "@sealane/crypto/files", "@sealane/receipt/audit"],
       npm: ["undici", "ws"],
       node: "all",
     }),
@@ -292,6 +293,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(client, "src/follow.ts", { workspace: [...client.workspace, "@sealane/ledger/files"], node: "all" }),
     beside(client, "src/platform.ts", {}),
     beside(client, "src/proofs.ts", {}),
+    beside(client, "src/report.ts", { workspace: [...client.workspace, "@sealane/receipt/audit"], node: "all" }),
   ],
   "packages/sim": [
     sim,
@@ -309,7 +311,10 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
   "packages/receipt": [
     beside(receipt, "src/index.ts", {}),
     beside(receipt, "src/link.ts", {}),
-    beside(receipt, "src/audit.ts", { node: ["node:crypto", "node:fs"] }),
+    beside(receipt, "src/audit.ts", {
+      workspace: [...receipt.workspace, "@sealane/receipt/viewer"],
+      node: ["node:crypto"],
+    }),
     beside(receipt, "src/page/main.ts", {
       workspace: [...receipt.workspace, "@sealane/crypto/verifier"],
       npm: ["qrcode-generator"],
@@ -328,6 +333,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/channel/v1",
         "@sealane/client/follow",
         "@sealane/client/proofs",
+        "@sealane/client/report",
         "@sealane/console",
         "@sealane/console/wording",
         "@sealane/embedded",

@@ -1,0 +1,62 @@
+/** Makes the request of `putMany`. */
+import { fieldsOf } from "@sealane/wire";
+import { BATCH_RECORDS_MAX } from "@sealane/wire/api";
+import { malformed } from "./errors.js";
+import type { PutManyOptions } from "./interface.js";
+import { ANY, FLAG, type Known, OF_A_CALL, refuseUnknown, warnOfUnknown, warnOnce } from "./known-options.js";
+import { recordKey, txIdText, withQuery } from "./requests.js";
+import { isPromise, type Soon, type ValueWriter, when } from "./values.js";
+
+const OPTIONS: Known<PutManyOptions> = { if: ANY, atomic: FLAG, ...OF_A_CALL };
+const FIELDS: Known = { key: ANY, value: ANY, remove: [true], if: ANY };
+const FORMS = "a batch is a list of [key, value], { key, value, if } or { key, remove: true, if }";
+
+export interface Batch {
+  readonly path: string;
+  readonly body: string;
+  readonly keys: readonly string[];
+  /** Whether it has only pairs and is not atomic. Every release takes such a batch. */
+  readonly isPlain: boolean;
+}
+
+/** @throws {ClientError} `malformed`. */
+export function batchOf(records: readonly unknown[], options: PutManyOptions, textOf: ValueWriter): Soon<Batch> {
+  if (!Array.isArray(records)) throw malformed(FORMS);
+  if (records.length > BATCH_RECORDS_MAX)
+    throw malformed(`a batch has at most ${BATCH_RECORDS_MAX} records, not ${records.length}`);
+  const isPlain = !options.atomic && records.every(Array.isArray);
+  (isPlain ? warnOfUnknown : refuseUnknown)("putMany", options, OPTIONS);
+  if (options.if !== undefined && options.if !== "absent") throw malformed('a batch takes only `if: "absent"`');
+  const items = Array.from(records, (record) => itemOf(record, isPlain));
+  const texts = items.map(({ key, value, isRemoval, condition }) => {
+    const name = JSON.stringify(key);
+    if (isRemoval) return `{"key":${name},"remove":true${condition}}`;
+    // An old node may ignore `atomic`, but it refuses the second form.
+    const text = when(textOf(value, `value of ${key}`), (json) =>
+      isPlain ? `[${name},${json}]` : `{"key":${name},"value":${json}${condition}}`,
+    );
+    // A later value may be refused before anything awaits this one.
+    if (isPromise(text)) text.catch(() => {});
+    return text;
+  });
+  const path = withQuery("/records", { if: options.if, atomic: options.atomic ? "true" : undefined });
+  const keys = items.map(({ key }) => key);
+  const whole = (all: readonly string[]): Batch => ({ path, body: `{"records":[${all.join()}]}`, keys, isPlain });
+  return texts.every((text) => typeof text === "string")
+    ? whole(texts)
+    : Promise.all(texts.map(async (text) => text)).then(whole);
+}
+
+function itemOf(record: unknown, isPlain: boolean) {
+  if (Array.isArray(record)) {
+    if (record.length > 2 && !isPlain) throw malformed(FORMS);
+    if (record.length > 2) warnOnce(`putMany ignores what follows a key and its value, because ${FORMS}`);
+    return { key: recordKey(record[0]), value: record[1], isRemoval: false, condition: "" };
+  }
+  const { key, value, remove, if: given } = fieldsOf(record);
+  // A value that is undefined by mistake must not remove a record.
+  if (typeof key !== "string" || (value === undefined) === (remove === undefined)) throw malformed(FORMS);
+  refuseUnknown("a record of putMany", record, FIELDS);
+  const condition = given === undefined ? "" : `,"if":"${given === "absent" ? given : txIdText(`${given}`)}"`;
+  return { key: recordKey(key), value, isRemoval: remove === true, condition };
+}

@@ -1,0 +1,86 @@
+/** The questions behind `append` and `events`. */
+import { parseTxId } from "@sealane/wire";
+import { EVENTS_PAGE_MAX, isDate, type parseEventsPage } from "@sealane/wire/internal";
+import type { CallOptions } from "./call-options.js";
+import { ClientError, malformed } from "./errors.js";
+import type { Client } from "./interface.js";
+import { ANY, FLAG, type Known, OF_A_CALL, refuseUnknown } from "./known-options.js";
+import type { AppendedEvent, AppendOptions, EventsOptions } from "./records-client.js";
+import { withQuery } from "./requests.js";
+import { throwIfAborted } from "./waits.js";
+
+/** A loop without a limit often ends early, so its first page is small. */
+const FIRST_PAGE_EVENTS = 100;
+
+const OF_APPEND: Known<AppendOptions> = { prefix: ANY, ...OF_A_CALL };
+const OF_EVENTS: Known<EventsOptions> = {
+  ...{ caller: ANY, prefix: ANY, from: ANY, to: ANY, newestFirst: FLAG, limit: ANY, after: ANY },
+  ...OF_A_CALL,
+};
+
+/** @throws {ClientError} `malformed`. */
+export function appendPath(options: AppendOptions): string {
+  refuseUnknown("append", options, OF_APPEND);
+  return withQuery("/events", textsIn({ prefix: options.prefix }));
+}
+
+/** Finds the key of an append whose answer was lost. The append was alone in its entry. */
+export async function keyAppendedIn(
+  client: Pick<Client, "changes">,
+  txId: string,
+  options: CallOptions,
+): Promise<string> {
+  const { seqno } = parseTxId(txId);
+  for await (const { writes } of client.changes({ ...options, from: seqno, to: seqno })) {
+    for (const [key] of writes) return key;
+  }
+  throw new ClientError("bad-answer", `a node shows no record in transaction ${txId}`, { retryable: false });
+}
+
+export async function* eventsOf(
+  options: EventsOptions,
+  pageAt: (path: string) => Promise<ReturnType<typeof parseEventsPage>>,
+): AsyncGenerator<AppendedEvent, void, undefined> {
+  refuseUnknown("events", options, OF_EVENTS);
+  const { caller, prefix, from, to, newestFirst, limit = Number.POSITIVE_INFINITY, signal } = options;
+  if (!(limit >= 0 && Math.floor(limit) === limit)) throw malformed('"limit" must be a whole number, at least 0');
+  requirePeriod(from, to);
+  const asked = {
+    ...textsIn({ caller, prefix, after: options.after }),
+    ...{ since: from?.toISOString(), until: to?.toISOString(), order: newestFirst ? "descending" : undefined },
+  };
+  let most = Number.isFinite(limit) ? EVENTS_PAGE_MAX : FIRST_PAGE_EVENTS;
+  for (let left = limit, { after } = options; left > 0; most = EVENTS_PAGE_MAX) {
+    const path = withQuery("/events", { ...asked, after, limit: `${Math.min(left, most)}` });
+    const { events, next } = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
+    for (const event of events) {
+      throwIfAborted(signal);
+      yield event;
+    }
+    if (next === null) return;
+    [left, after] = [left - events.length, next];
+  }
+}
+
+/** For `catch`. The node only says that it does not know the path. */
+export function explainNoEvents(cause: unknown): never {
+  if (!(cause instanceof ClientError) || cause.code !== "not-found") throw cause;
+  const message = "this ledger has no appended records. They need the default application, and Sealane 0.5.0 or later";
+  throw new ClientError("not-found", message, { retryable: false, status: cause.status, cause });
+}
+
+/** A text such as "2030-11-30" would not say whether that day counts, or in which zone. */
+export function requirePeriod(from: Date | undefined, to: Date | undefined): void {
+  for (const [name, time] of Object.entries({ from, to })) {
+    if (time !== undefined && !(isDate(time) && time.getTime() >= 0 && time.getUTCFullYear() <= 9999))
+      throw malformed(`"${name}" must be a valid Date in the years 1970 to 9999`);
+  }
+  if (from !== undefined && to !== undefined && from >= to) throw malformed('"from" must be before "to"');
+}
+
+/** An empty list would vanish from the path, and the call would then be about all events. */
+export function textsIn<Texts extends Record<string, string | undefined>>(texts: Texts): Texts {
+  const wrong = Object.keys(texts).find((name) => texts[name] !== undefined && typeof texts[name] !== "string");
+  if (wrong !== undefined) throw malformed(`"${wrong}" must be a text`);
+  return texts;
+}

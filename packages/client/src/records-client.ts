@@ -1,0 +1,102 @@
+/** The client of the default application, with the verbs of a log and the types of a schema. */
+import type { Decimal, RecordAnswer } from "@sealane/wire/api";
+import type { CallOptions } from "./call-options.js";
+import type {
+  GetOptions,
+  ListOptions,
+  ProvingClient,
+  PutAnswer,
+  PutManyOptions,
+  PutManyResult,
+  PutOptions,
+} from "./interface.js";
+import type { Reporting } from "./report/options.js";
+
+/**
+ * What `connect` and `open` return without an application of your own. `Input` is what the option
+ * `schema` takes, and `Output` is what it makes of that.
+ */
+export interface RecordsClient<Input = unknown, Output = Input> extends ProvingClient, Reporting {
+  /**
+   * Stores a value under the next number of its log, such as `0000000017`. The numbers have no gap,
+   * equal values all stay, and no call can change or remove the record. The client repeats the call
+   * after a failure, and that never makes a second record.
+   * @example
+   * const { key } = await ledger.append({ action: "invoice.approved", total: 900 }, { as: "ada" });
+   */
+  append(value: Input, options?: AppendOptions): Promise<{ readonly key: string; readonly txId: string }>;
+  /**
+   * Returns what was appended, in that order. It reads only the events that it returns.
+   * @example
+   * for await (const { time, value } of ledger.events({ caller: "ada", newestFirst: true, limit: 50 })) show(time, value);
+   */
+  events(options?: EventsOptions): AsyncGenerator<AppendedEvent<Stored<Output>>, void, undefined>;
+  put(key: string, value: Input, options?: PutOptions): Promise<PutAnswer>;
+  putMany(
+    records: readonly (readonly [key: string, value: Input])[],
+    options?: PutManyOptions,
+  ): Promise<readonly PutManyResult[]>;
+  /**
+   * Writes and removes up to 1,000 records in one transaction. The `if` of a record is
+   * compare-and-set, as in `put`. A conflict stops the other records only with `atomic`.
+   * @returns one result for each record, in the same order.
+   * @example
+   * await ledger.putMany([{ key: "draft", remove: true, if: txId }, { key: "final", value, if: "absent" }], { atomic: true });
+   */
+  putMany(records: readonly BatchRecord<Input>[], options?: PutManyOptions): Promise<readonly PutManyResult[]>;
+  get(key: string, options?: GetOptions): Promise<TypedRecord<Output>>;
+  list(options?: ListOptions): AsyncGenerator<TypedRecord<Output>, void, undefined>;
+}
+
+export type BatchRecord<Value = unknown> =
+  | readonly [key: string, value: Value]
+  | { readonly key: string; readonly value: Value; readonly if?: string | undefined }
+  | { readonly key: string; readonly remove: true; readonly if?: string | undefined };
+
+export interface AppendOptions extends CallOptions {
+  /** Names a log with numbers of its own, such as `acme/`. It ends with a slash. */
+  readonly prefix?: string | undefined;
+}
+
+export interface EventsOptions extends CallOptions {
+  /** Only the events of the caller with this name. */
+  readonly caller?: string | undefined;
+  /** Only the events whose keys begin with this text. It ends with a slash. Default: all logs. */
+  readonly prefix?: string | undefined;
+  readonly from?: Date | undefined;
+  /** The first time that is not part of the period. */
+  readonly to?: Date | undefined;
+  readonly newestFirst?: boolean | undefined;
+  readonly limit?: number | undefined;
+  /** Continues after the event with this key, for the next page of a list. */
+  readonly after?: string | undefined;
+}
+
+export interface AppendedEvent<Value = unknown> {
+  readonly key: string;
+  readonly value: Value;
+  /** Undefined if the append has named nobody. */
+  readonly caller?: string | undefined;
+  /** Set if a program has named the caller with `as`, and nothing has checked that name. */
+  readonly isProgramsWord?: true | undefined;
+  /** ISO 8601 in UTC. A proof shows the same time. */
+  readonly time: string;
+  readonly txId: string;
+}
+
+type TypedRecord<Output> = Omit<RecordAnswer, "value"> & { readonly value: Stored<Output> };
+
+/** What a value is after JSON. A `Date` returns as a text, and a short `bigint` as a number. */
+type Stored<T> = T extends string | number | boolean | null | undefined
+  ? T
+  : T extends bigint | Decimal
+    ? T | bigint | number
+    : T extends { toJSON(): infer Json }
+      ? Json
+      : T extends readonly (infer Item)[]
+        ? Item[] extends T
+          ? Stored<Item>[]
+          : { [Index in keyof T]: Stored<T[Index]> }
+        : T extends object
+          ? { [Name in keyof T]: Stored<T[Name]> }
+          : T;

@@ -1,0 +1,53 @@
+/** What `report` takes and returns. */
+import type { LogSource } from "@sealane/verify";
+import type { ExportFacts, ProvenChange } from "@sealane/verify/parts";
+import type { CallOptions } from "../call-options.js";
+import type { TrustOptions } from "../evidence-types.js";
+
+export interface Reporting {
+  /**
+   * Makes the auditor's file of a period, as `sealane proof export` does. It is a web page with each
+   * change and its proof. The client checks each page before the stream gets it. After a failure the
+   * stream fails, and what it has given so far passes no check. It needs Node.js.
+   * @example
+   * const file = await ledger.report({ from, to, title: "November" });
+   * return new Response(file, { headers: { "content-type": "text/html" } });
+   */
+  report(options?: ReportOptions): Promise<ReadableStream<Uint8Array>>;
+}
+
+/** The time limit counts for each request. */
+export interface ReportOptions extends CallOptions, TrustOptions {
+  /** Default: the first change. */
+  readonly from?: Date | undefined;
+  /** The first time that is not part of the period. If it is missing or to come, that is now. */
+  readonly to?: Date | undefined;
+  /** Only the keys that begin with this text. */
+  readonly prefix?: string | undefined;
+  /** Nothing signs the title and the issuer. Each has at most 200 characters. */
+  readonly title?: string | undefined;
+  readonly issuer?: string | undefined;
+  /** Has the ledger record that no change is missing. Default: only with a policy of witnesses. */
+  readonly record?: boolean | undefined;
+  /** Adds the roles and credentials of the service's users. A file always has its callers' names. */
+  readonly callers?: boolean | undefined;
+  /** The path of an application's `changes` endpoint. Default: that of the records. */
+  readonly endpoint?: string | undefined;
+  /**
+   * Adds the time stamps of a published log, from `openLogSource` of `@sealane/operate/store`. With
+   * the text of a policy, it waits up to `timeoutMs` for its witnesses, or else five minutes. An
+   * embedded ledger uses its own log, unless this is false.
+   */
+  readonly checkpoints?: { readonly log: LogSource; readonly policy?: string | undefined } | false | undefined;
+  /**
+   * Hears of each checked page. The `facts` of the last one say whether the period is complete.
+   * Without this function, the process gets a warning if it is not.
+   */
+  readonly onPage?:
+    | ((page: {
+        readonly changes: readonly ProvenChange[];
+        readonly time: number | undefined;
+        readonly facts: ExportFacts | undefined;
+      }) => void)
+    | undefined;
+}

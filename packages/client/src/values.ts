@@ -1,0 +1,54 @@
+/** Turns the value of a record into JSON, after the option `schema` has checked it. */
+import { fieldsOf, safeText } from "@sealane/wire";
+import type { Schema } from "@sealane/wire/api";
+import { fieldName, issueText, type SchemaResult } from "@sealane/wire/internal";
+import { malformed } from "./errors.js";
+import { jsonText } from "./requests.js";
+
+/** Only an asynchronous schema gives a promise. All other writes leave before their call returns. */
+export type Soon<T> = T | Promise<T>;
+
+/** @param what - Names the value in an error. @throws {ClientError} `malformed`. */
+export type ValueWriter = (value: unknown, what: string) => Soon<string>;
+
+/** @throws {ClientError} `malformed` unless the option is a Standard Schema. */
+export function valueWriter(schema: Schema | undefined): ValueWriter {
+  if (schema === undefined) return jsonText;
+  if (typeof schema?.["~standard"]?.validate !== "function")
+    throw malformed('"schema" must be a Standard Schema, such as one of Zod, Valibot or ArkType');
+  return (value, what) => when(schema["~standard"].validate(value), (result) => checkedText(value, result, what));
+}
+
+export function when<T, R>(value: Soon<T>, use: (value: T) => R): Soon<R> {
+  return isPromise(value) ? value.then(use) : use(value);
+}
+
+/** Jest gives a test its own classes, so `instanceof` could fail. */
+export function isPromise<T>(value: Soon<T>): value is Promise<T> {
+  return typeof value === "object" && typeof fieldsOf(value).then === "function";
+}
+
+function checkedText(given: unknown, result: SchemaResult<unknown>, what: string): string {
+  if (result.issues !== undefined) throw malformed(safeText(issueText(result.issues, what)), result.issues);
+  const text = jsonText(result.value);
+  const dropped = droppedField(given, result.value, []);
+  if (dropped === undefined) return text;
+  const name = safeText(fieldName(dropped));
+  throw malformed(`the schema would drop the field "${name}" of the ${what}. Add it to the schema, or leave it out`);
+}
+
+/** Most libraries drop the fields that a schema does not name, and say nothing. */
+function droppedField(given: unknown, kept: unknown, path: readonly PropertyKey[]): readonly PropertyKey[] | undefined {
+  if (given === kept || !hasFields(given) || !hasFields(kept)) return undefined;
+  for (const [name, value] of Object.entries(given)) {
+    if (value === undefined) continue;
+    const inner = [...path, Array.isArray(given) ? Number(name) : name];
+    const dropped = Object.hasOwn(kept, name) ? droppedField(value, fieldsOf(kept)[name], inner) : inner;
+    if (dropped !== undefined) return dropped;
+  }
+  return undefined;
+}
+
+function hasFields(value: unknown): value is object {
+  return typeof value === "object" && value !== null && !("toJSON" in value);
+}

@@ -1,0 +1,96 @@
+/** Takes a write from its call to the writer. It waits for its turn, and leaves with others or alone. */
+import type { Platform } from "./carriers/platform.js";
+import type { Clock } from "./clock.js";
+import { ClientError } from "./errors.js";
+import type { Exchange, Question } from "./exchange.js";
+import { Gatherer } from "./gatherer.js";
+import type { ConnectOptions } from "./interface.js";
+import { OpenWrites } from "./open-writes.js";
+import { headersOf } from "./requests.js";
+import { isPromise, type Soon } from "./values.js";
+import { Chance, type Deadline } from "./waits.js";
+import { WriteOrder } from "./write-order.js";
+import type { Rebuild, Writer } from "./writer.js";
+
+export interface Write<T> {
+  readonly question: Question<T>;
+  /** What it changes, as `WriteOrder` takes it. */
+  readonly records: readonly string[];
+  readonly mayGather: boolean;
+  readonly rebuild?: Rebuild<T> | undefined;
+}
+
+interface WriteParts {
+  readonly writer: Writer;
+  readonly exchange: Exchange;
+  readonly clock: Clock;
+}
+
+export class WritePath {
+  /** Only an embedded ledger keeps count of its writes. */
+  readonly open: OpenWrites | undefined;
+  readonly #writer: Writer;
+  readonly #exchange: Exchange;
+  readonly #order: WriteOrder;
+  readonly #gatherer: Gatherer | undefined;
+  readonly #headers: ConnectOptions["headers"];
+  /** Resolves when no earlier write waits for an asynchronous schema any more. */
+  #line: Promise<unknown> | undefined;
+
+  constructor(options: ConnectOptions, platform: Platform, { writer, exchange, clock }: WriteParts) {
+    this.#writer = writer;
+    this.#exchange = exchange;
+    this.#headers = options.headers;
+    this.#order = new WriteOrder(writer, exchange, clock);
+    this.open = platform.folder && new OpenWrites();
+    const afterTurn =
+      options.clock === undefined ? platform.afterTurn : (then: () => void) => void clock.after(0, then);
+    if (options.gather === true) this.#gatherer = new Gatherer({ writer, clock, afterTurn });
+  }
+
+  /** @param isAsynchronous - Whether its answer comes before its commit. */
+  run<T>(write: Soon<Write<T>>, deadline: Deadline, isAsynchronous = false): Promise<T> {
+    // The call may fail for another reason before anything awaits its schema.
+    if (isPromise(write)) write.catch(() => {});
+    const begin = (): Promise<T> =>
+      isPromise(write) || this.#line !== undefined ? this.#afterSchemas(write, deadline) : this.#send(write, deadline);
+    return this.open === undefined ? begin() : this.open.add(begin, isAsynchronous, deadline.signal);
+  }
+
+  #send<T>({ question, records, mayGather, rebuild }: Write<T>, given: Deadline): Promise<T> {
+    const gatherer = mayGather && this.#gatherer?.takes(question) ? this.#gatherer : undefined;
+    const deadline = gatherer !== undefined || this.#order.mustWait(records) ? this.#withHeaders(given) : given;
+    const send = (): Promise<T> => {
+      if (gatherer === undefined) this.#gatherer?.flush();
+      return (gatherer ?? this.#writer).write(question, deadline, rebuild);
+    };
+    return this.#order.run({ records, request: question, deadline, send });
+  }
+
+  /** A value that is checked quickly must not overtake an earlier one. */
+  async #afterSchemas<T>(write: Soon<Write<T>>, given: Deadline): Promise<T> {
+    const deadline = this.#withHeaders(given);
+    const before = this.#line;
+    const due = new Chance<true>(deadline);
+    const waited = this.#exchange.waits.add(due);
+    void Promise.allSettled([write, before]).then(() => due.resolve(true));
+    const begun = waited.then(async (isInTime) => {
+      if (isInTime) return { answer: this.#send(await write, deadline) };
+      throw new ClientError("timeout", "the schema has not answered in time, so nothing was written", {
+        retryable: true,
+      });
+    });
+    const line: Promise<void> = Promise.allSettled([begun, before]).then(() => {
+      if (this.#line === line) this.#line = undefined;
+    });
+    this.#line = line;
+    return (await begun).answer;
+  }
+
+  /** The option `headers` may depend on who calls. So it runs now for a write that leaves later. */
+  #withHeaders(deadline: Deadline): Deadline {
+    if (this.#headers === undefined || deadline.hasAllHeaders) return deadline;
+    const { atMs, signal } = deadline;
+    return { atMs, signal, headers: { ...headersOf(this.#headers()), ...deadline.headers }, hasAllHeaders: true };
+  }
+}
