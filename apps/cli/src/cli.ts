@@ -22,6 +22,7 @@ import { addConfig } from "./commands/config.js";
 import { addConsole } from "./commands/console.js";
 import { addDelete } from "./commands/delete.js";
 import { addDev } from "./commands/dev.js";
+import { addEvents } from "./commands/events.js";
 import { resolveFolder } from "./commands/folder-options.js";
 import { addFollow } from "./commands/follow.js";
 import { addFound } from "./commands/found.js";
@@ -72,7 +73,7 @@ const COMMANDS: readonly (readonly [heading: string, additions: readonly ((progr
     ],
   ],
   ["Run several nodes:", [addJoin, addBoot, addConfig]],
-  ["Work with records and applications:", [addPut, addGet, addDelete, addAppend, addFollow, addSim]],
+  ["Work with records and applications:", [addPut, addGet, addDelete, addAppend, addEvents, addFollow, addSim]],
   ["Prove more:", [addAudit, addReceipt, addLedger, addCheckpoint, addWitness, addQuote]],
   ["Decide as a member:", [addVotes, addMember, addBallot, addUser, addAttestation]],
   ["After a disaster:", [addRestore, addRecover]],

@@ -1,5 +1,5 @@
 /** Connects a command to a service, with the proof of who asks that its flags name. */
-import { ClientError, type ConnectOptions, connect, type ProvingClient } from "@sealane/client";
+import { ClientError, type ConnectOptions, connect, type RecordsClient } from "@sealane/client";
 import { shownPath } from "@sealane/crypto/files";
 import { CliError, usageError } from "./cli-error.js";
 import type { FolderFlags } from "./commands/folder-options.js";
@@ -33,7 +33,7 @@ export interface Service extends CertificateFile {
    * Asks the primary at its published address, with the same proof.
    * @returns undefined if it gives no answer. That address may be unreachable from here.
    */
-  askPrimary<T>(address: string, ask: (client: ProvingClient) => Promise<T>): Promise<T | undefined>;
+  askPrimary<T>(address: string, ask: (client: RecordsClient) => Promise<T>): Promise<T | undefined>;
 }
 
 const PRIMARY_TIMEOUT_MS = 5_000;
@@ -47,7 +47,7 @@ const NO_PROOF =
 export async function withConnection<T>(
   urls: readonly string[],
   options: ServiceOptions,
-  work: (client: ProvingClient, service: Service) => Promise<T>,
+  work: (client: RecordsClient, service: Service) => Promise<T>,
 ): Promise<T> {
   const file = await readCertificate(nativeSuite, options.serviceCert, "the service certificate");
   const headers = await headersOf(options);
@@ -66,7 +66,7 @@ export async function withConnection<T>(
       throw error;
     });
   };
-  const run = async (client: ProvingClient): Promise<T> => {
+  const run = async (client: RecordsClient): Promise<T> => {
     // A token may ask for a PIN for each signature, so the key signs a pass only if it must.
     if (canSign(options) && (await isShutOut(client))) {
       const { signedPass } = await import("./governance/pass.js");
@@ -89,7 +89,7 @@ export async function withConnection<T>(
   }
 }
 
-async function using<T>(options: ConnectOptions, work: (client: ProvingClient) => Promise<T>): Promise<T> {
+async function using<T>(options: ConnectOptions, work: (client: RecordsClient) => Promise<T>): Promise<T> {
   const client = connect(options);
   try {
     return await work(client);
@@ -109,7 +109,7 @@ export function explainNoProof(cause: unknown, options: ServiceOptions): unknown
   return !hasProof && isRefusal(cause, "unauthenticated") ? new CliError(NO_PROOF, { cause }) : cause;
 }
 
-async function isShutOut(client: ProvingClient): Promise<boolean> {
+async function isShutOut(client: RecordsClient): Promise<boolean> {
   try {
     await client.network();
     return false;

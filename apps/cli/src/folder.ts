@@ -1,6 +1,6 @@
 /** Opens an embedded ledger for a command, whether or not a program has it open. */
 import { mkdir } from "node:fs/promises";
-import type { ProvingClient } from "@sealane/client";
+import type { RecordsClient } from "@sealane/client";
 import type { Embedded } from "@sealane/embedded";
 import type { EmbeddedOptions } from "@sealane/node/embedded";
 import { errorCode, errorMessage, safeText } from "@sealane/wire";
@@ -13,7 +13,7 @@ import { nativeSuite, readCertificate } from "./inputs.js";
 export async function withFolder<T>(
   folder: string,
   flags: ServiceOptions,
-  work: (ledger: Embedded<ProvingClient>, service: Service) => Promise<T>,
+  work: (ledger: Embedded<RecordsClient>, service: Service) => Promise<T>,
 ): Promise<T> {
   const { app: file, as: id, asRole: roles, timeout: timeoutMs } = flags;
   const own = () => import("@sealane/embedded");

@@ -1,5 +1,5 @@
 /** The flags of every command that talks to a service. `connection.ts` makes the connection. */
-import type { ProvingClient } from "@sealane/client";
+import type { RecordsClient } from "@sealane/client";
 import { type Command, Option } from "commander";
 import type { Service, ServiceOptions } from "../connection.js";
 import { duration } from "../durations.js";
@@ -86,7 +86,7 @@ export function timeoutOption(description: string): Option {
 /** Connects as the flags say, runs `work`, and closes the connection. */
 export async function withService<T>(
   options: ServiceOptions,
-  work: (client: ProvingClient, service: Service) => Promise<T>,
+  work: (client: RecordsClient, service: Service) => Promise<T>,
 ): Promise<T> {
   if (options.dataDir !== undefined) return (await import("../folder.js")).withFolder(options.dataDir, options, work);
   const { withConnection } = await import("../connection.js");

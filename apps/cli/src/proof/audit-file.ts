@@ -31,10 +31,13 @@ export interface Content<Facts> {
   readonly pages: AsyncIterable<ExportPage<Facts>>;
 }
 
+/** A file that the library makes. It calls `onPage` for each page. */
+type Report<Facts> = (onPage: (page: Omit<ExportPage<Facts>, "page">) => void) => AsyncIterable<string>;
+
 /** How one kind of file is made and shown. */
 export interface Maker<Facts> {
   /** Calls `write` once, while its source is open. */
-  make(write: (content: Content<Facts>) => Promise<void>, signal: AbortSignal): Promise<void>;
+  make(write: (content: Content<Facts> | Report<Facts>) => Promise<void>, signal: AbortSignal): Promise<void>;
   describe(facts: Facts, checked: { readonly now: number }): Description;
   json(facts: Facts): object;
 }
@@ -76,18 +79,14 @@ async function save<Facts>(
   );
   let facts: Facts | undefined;
   let verdict: Valid | undefined;
-  async function* parts({ pem, version, callers, pages }: Content<Facts>): AsyncGenerator<string> {
+  async function* parts(content: Content<Facts> | Report<Facts>): AsyncGenerator<string> {
     const shown = progress(io);
+    const report = typeof content === "function" ? content : joined(content, { title, issuer });
     try {
-      yield auditFileStart(pem, { version, title, issuer });
-      if (callers !== undefined) yield auditFilePage(CALLERS_LINE);
-      for await (const { page } of callers ?? []) yield auditFilePage(page);
-      for await (const each of pages) {
-        yield auditFilePage(each.page);
-        shown.advance(each.changes.length, each.time);
-        facts = each.facts;
-      }
-      yield auditFileEnd();
+      yield* report((page) => {
+        shown.advance(page.changes.length, page.time);
+        facts = page.facts;
+      });
     } finally {
       shown.stop();
     }
@@ -104,4 +103,21 @@ async function save<Facts>(
   }
   if (facts === undefined) throw new TypeError("the last page of a file has its facts");
   return { facts, verdict };
+}
+
+/** For a state, and for a period from the files of a ledger. `report` of a client makes neither. */
+function joined<Facts>(
+  { pem, version, callers, pages }: Content<Facts>,
+  texts: Record<"title" | "issuer", string | undefined>,
+): Report<Facts> {
+  return async function* (onPage) {
+    yield auditFileStart(pem, { version, ...texts });
+    if (callers !== undefined) yield auditFilePage(CALLERS_LINE);
+    for await (const { page } of callers ?? []) yield auditFilePage(page);
+    for await (const each of pages) {
+      yield auditFilePage(each.page);
+      onPage(each);
+    }
+    yield auditFileEnd();
+  };
 }

@@ -1,12 +1,14 @@
 /** Writes the changes of a period to one file for an auditor. */
+import { decodeTextStream } from "@sealane/crypto/input";
+import { suiteCrypto } from "@sealane/verify";
 import { describeExport } from "@sealane/verify/parts";
 import { errorCode } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { changesEndpointOf, withProofs } from "../commands/subject.js";
-import { readServicePem } from "../inputs.js";
+import { nativeSuite, readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
 import { type AuditFileFlags, writeAuditFile } from "./audit-file.js";
-import { callerPages } from "./callers.js";
+import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
 import type { RecordFlags } from "./record-options.js";
 import { exportJson } from "./render.js";
@@ -18,9 +20,9 @@ export interface ExportFlags extends AuditFileFlags {
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledger?: LedgerFlags): Promise<void> {
-  const { from: since, to, prefix } = flags;
+  const { from: since, to, prefix, title, issuer } = flags;
   const endpoint = changesEndpointOf(flags);
-  const { record } = more;
+  const { record, callers } = more;
   return writeAuditFile(io, flags, more, {
     describe: describeExport,
     json: exportJson,
@@ -30,14 +32,18 @@ export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledg
         const { pagesFromLedger } = await import("./from-ledger.js");
         return write({ pem, version: 1, pages: pagesFromLedger(io, ledger, { since, until: to, prefix, signal }) });
       }
-      return withProofs(flags, async (proofs, _, { pem }) => {
+      return withProofs(flags, async (proofs, client, { pem }) => {
         const until = await proofs.endOfPeriod({ until: to, signal }).catch(explainOldNode);
         if (since >= until) throw new CliError(`--from is in the future. The service's time is ${until.toISOString()}`);
         if (to !== undefined && until < to)
           io.warnLine(`sealane: --to is in the future, so the period ends now, before ${until.toISOString()}.`);
-        const callers = more.callers ? callerPages(proofs, { until, record, signal }) : undefined;
-        const pages = proofs.pages({ since, until, prefix, endpoint, record, signal });
-        await write({ pem, version: more.callers ? 2 : 1, callers, pages });
+        const asked = { from: since, to: until, prefix, endpoint, record, callers, title, issuer, signal };
+        const trust = { serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) };
+        await write(async function* (onPage) {
+          // The command adds the checkpoint afterwards, so that it leaves a file if the witnesses fail.
+          const made = client.report({ ...asked, ...trust, checkpoints: false, onPage });
+          yield* decodeTextStream(await made.catch(callers ? explainCallers : undefined));
+        });
       });
     },
   });

@@ -4,18 +4,11 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join, parse } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
+import { coveringNote } from "@sealane/client/report/internal";
 import { decodeText, decodeTextStream } from "@sealane/crypto/input";
 import { isOwnViewer } from "@sealane/receipt/audit";
-import { type FileContent, type LogSource, type Valid, type VerifyOptions, WitnessError } from "@sealane/verify";
-import {
-  addWitnesses,
-  lastSeqnoOf,
-  readNote,
-  timestampsFor,
-  verifyQuorum,
-  type WitnessPolicy,
-} from "@sealane/verify/parts";
+import type { FileContent, LogSource, Valid, VerifyOptions } from "@sealane/verify";
+import { addWitnesses, lastSeqnoOf, readNote, timestampsFor, type WitnessPolicy } from "@sealane/verify/parts";
 import { errorMessage, utf8 } from "@sealane/wire";
 import { CliError, exitCodeOf } from "../cli-error.js";
 import { durationText } from "../durations.js";
@@ -26,10 +19,6 @@ import { shell } from "../shell.js";
 import { openPolicy, openPublishedLog } from "../witness/quorum.js";
 import { type NewFile, writeNewFile } from "./new-file.js";
 import type { WitnessFlags } from "./record-options.js";
-
-/** The pause between two looks at the log doubles from the first value to the second. */
-const PAUSE_MS_MIN = 100;
-const PAUSE_MS_MAX = 5_000;
 
 export interface Witnessing {
   readonly flags: WitnessFlags;
@@ -108,7 +97,7 @@ async function verdictOf(
 async function withWitnesses(io: Io, content: () => FileContent, witnessing: Witnessing, signal: AbortSignal) {
   const { flags, policy, log } = witnessing;
   const note = policy
-    ? await coveringNote(io, await lastSeqnoOf(content()), { flags, policy, log }, signal)
+    ? await witnessedNote(io, await lastSeqnoOf(content()), { flags, policy, log }, signal)
     : await readNote(log);
   const stamps = await timestampsFor(content(), log, note);
   if (policy === undefined && stamps.length === 0) {
@@ -130,31 +119,17 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
 }
 
 /** Returns the first checkpoint that has this entry and a quorum. */
-async function coveringNote(
+async function witnessedNote(
   io: Io,
   seqno: number,
   { flags, policy, log }: Witnessing & { readonly policy: WitnessPolicy },
   signal: AbortSignal,
 ) {
-  const deadlineMs = performance.now() + flags.waitMs;
-  for (let pauseMs = PAUSE_MS_MIN; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
-    let lack: string;
-    try {
-      const note = await readNote(log);
-      const { size } = verifyQuorum(note, { policy }).checkpoint;
-      if (size > seqno) return note;
-      lack = `the checkpoint ends with entry ${size - 1}, and the file needs entry ${seqno}`;
-    } catch (error) {
-      if (!(error instanceof WitnessError) || (error.code !== "no-quorum" && error.code !== "not-published"))
-        throw error;
-      lack = error.message;
-    }
-    const leftMs = deadlineMs - performance.now();
-    const wait = durationText(flags.waitMs);
-    if (leftMs <= 0) throw new CliError(`no quorum has signed within ${wait}: ${lack}`);
-    if (pauseMs === PAUSE_MS_MIN) io.warnLine(`sealane: waiting for the witnesses, for up to ${wait}.`);
-    await sleep(Math.min(pauseMs, leftMs), undefined, { signal });
-  }
+  const wait = durationText(flags.waitMs);
+  const onWait = (): void => io.warnLine(`sealane: waiting for the witnesses, for up to ${wait}.`);
+  const found = await coveringNote(seqno, { log, policy, waitMs: flags.waitMs, signal, onWait });
+  if ("lack" in found) throw new CliError(`no quorum has signed within ${wait}: ${found.lack}`);
+  return found.note;
 }
 
 async function explained<T>(io: Io, name: string, { flags }: Witnessing, work: (signal: AbortSignal) => Promise<T>) {

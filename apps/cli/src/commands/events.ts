@@ -1,0 +1,47 @@
+/** `sealane events`: prints what programs have appended. */
+import type { AppendedEvent, EventsOptions } from "@sealane/client";
+import { safeText } from "@sealane/wire";
+import { writeJson } from "@sealane/wire/api";
+import type { Command } from "commander";
+import { usageError } from "../cli-error.js";
+import type { Io } from "../io.js";
+import { since, until } from "../times.js";
+import { wholeNumber } from "../values.js";
+import { addCommand } from "./command.js";
+import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
+
+type EventsFlags = ServiceOptions & Pick<EventsOptions, "caller" | "prefix" | "from" | "to" | "newestFirst" | "limit">;
+
+export function addEvents(program: Command, io: Io): void {
+  const command = addCommand(program, "events", {
+    summary: "print the events of a log, by caller and period",
+    description:
+      "Print what programs have stored with `ledger.append`. A date means that whole day in UTC. A caller is unchecked " +
+      "if only the program has given that name. To prove the events, use `sealane proof export`.",
+    example: "events --caller ada --newest-first --limit 50 --data-dir ledger",
+  })
+    .option("--caller <name>", "only the events of this caller")
+    .option("--prefix <text>", "only this log, such as acme/")
+    .option("--from <time>", "the first day, such as 2025-01-01, or the time at which the period begins", since)
+    .option("--to <time>", "the last day, or the time before which the period ends", until)
+    .option("--newest-first", "start with the newest")
+    .option("--limit <n>", "stop after this many", wholeNumber(1, Number.MAX_SAFE_INTEGER))
+    .option("--json", "print each one as a JSON line");
+  addServiceOptions(command).action(async (flags: EventsFlags) => {
+    const { caller, prefix, from, to, newestFirst, limit } = flags;
+    if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
+    await withService(flags, async (client) => {
+      let isEmpty = true;
+      for await (const event of client.events({ caller, prefix, from, to, newestFirst, limit })) {
+        isEmpty = false;
+        if (!(await io.printLine(safeText(flags.json === true ? writeJson(event) : lineOf(event))))) return;
+      }
+      if (isEmpty) io.warnLine("sealane: there is no such event. `sealane list` shows all other records too.");
+    });
+  });
+}
+
+function lineOf({ key, time, caller, isProgramsWord, value }: AppendedEvent): string {
+  const who = caller === undefined ? [] : [`by ${JSON.stringify(caller)}${isProgramsWord ? " (unchecked)" : ""}`];
+  return [key, time, ...who, writeJson(value)].join("  ");
+}
