@@ -7,6 +7,7 @@ import { benchCatchUp } from "./catch-up/index.js";
 import { benchChannel } from "./channel/index.js";
 import { benchEmbedded } from "./embedded/index.js";
 import { benchLarge } from "./embedded/large.js";
+import { benchLog } from "./embedded/log.js";
 import { conditionsNow, openTable, publish, writeFigures } from "./figures.js";
 import { benchLedger } from "./ledger/index.js";
 import { buildEtcdGenerator } from "./load/etcd-generator.js";
@@ -93,6 +94,11 @@ bench("large", "a ledger with ten million events beside SQLite; it takes one or 
   .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
   .action((options: Options & { readonly project: string }) =>
     print(benchLarge(options.quick, options.project), options),
+  );
+bench("log", "questions to an audit log with ten million events; it takes about an hour and 20 GB")
+  .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
+  .action((options: Options & { readonly project: string }) =>
+    print(benchLog(options.quick, options.project), options),
   );
 bench("cache", "three nodes that hold many times their cache; fails if they hold an election")
   .requiredOption("--project <dir>", "a folder in which sealane is installed")
