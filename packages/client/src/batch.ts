@@ -57,6 +57,8 @@ function itemOf(record: unknown, isPlain: boolean) {
   // A value that is undefined by mistake must not remove a record.
   if (typeof key !== "string" || (value === undefined) === (remove === undefined)) throw malformed(FORMS);
   refuseUnknown("a record of putMany", record, FIELDS);
-  const condition = given === undefined ? "" : `,"if":"${given === "absent" ? given : txIdText(`${given}`)}"`;
+  // As a number, the transaction 2.10 would become 2.1.
+  if (given !== undefined && typeof given !== "string") throw malformed('"if" is "absent" or a text such as "2.17"');
+  const condition = given === undefined ? "" : `,"if":"${given === "absent" ? given : txIdText(given)}"`;
   return { key: recordKey(key), value, isRemoval: remove === true, condition };
 }

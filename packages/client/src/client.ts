@@ -66,10 +66,11 @@ import type {
 import { warnOfConnect, warnOfUnknown } from "./known-options.js";
 import { originsOf } from "./origins.js";
 import type { AppendedEvent, AppendOptions, BatchRecord, EventsOptions, RecordsClient } from "./records-client.js";
-import type { ReportOptions } from "./report/options.js";
+import type { ReportOptions, ReportStream } from "./report/options.js";
 import {
   conditionOf,
   get,
+  headersOf,
   jsonText,
   recordKey,
   recordPath,
@@ -201,11 +202,16 @@ export class ServiceClient implements RecordsClient {
   async append(value: unknown, options: AppendOptions = {}): Promise<{ key: string; txId: string }> {
     const path = appendPath(options);
     const deadline = this.#deadline(options);
+    const headers = headersOf(options.headers);
+    const rebuild = async (txId: string, status: WriteStatus) => {
+      return { txId, status, key: await keyAppendedIn(this, txId, this.#restOf(deadline)) };
+    };
     const writeOf = (text: string): Write<ReturnType<typeof parseAppendAnswer>> => ({
-      question: write("POST", path, `{"value":${text}}`, json(parseAppendAnswer)),
+      question: { ...write("POST", path, `{"value":${text}}`, json(parseAppendAnswer)), headers },
       records: [],
       mayGather: mayGather(options),
-      rebuild: async (txId, status) => ({ txId, status, key: await keyAppendedIn(this, txId, this.#restOf(deadline)) }),
+      // Without its headers the client may have no right to read, so the service keeps that answer.
+      rebuild: options.headers === undefined ? rebuild : undefined,
     });
     const written = this.#writes.run(when(this.#textOf(value, "event"), writeOf), deadline);
     const { key, txId } = await written.catch(explainNoEvents);
@@ -217,7 +223,7 @@ export class ServiceClient implements RecordsClient {
   }
 
   /** Only the clients of Node.js make reports, so that no bundle of a page has their large viewer. */
-  async report(_options?: ReportOptions): Promise<ReadableStream<Uint8Array>> {
+  async report(_options?: ReportOptions): Promise<ReportStream> {
     throw malformed("`report` needs Node.js. Let your server make the file");
   }
 

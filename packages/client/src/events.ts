@@ -12,7 +12,7 @@ import { throwIfAborted } from "./waits.js";
 /** A loop without a limit often ends early, so its first page is small. */
 const FIRST_PAGE_EVENTS = 100;
 
-const OF_APPEND: Known<AppendOptions> = { prefix: ANY, ...OF_A_CALL };
+const OF_APPEND: Known<AppendOptions> = { prefix: ANY, headers: ANY, ...OF_A_CALL };
 const OF_EVENTS: Known<EventsOptions> = {
   ...{ caller: ANY, prefix: ANY, from: ANY, to: ANY, newestFirst: FLAG, limit: ANY, after: ANY },
   ...OF_A_CALL,

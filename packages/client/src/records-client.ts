@@ -1,5 +1,6 @@
 /** The client of the default application, with the verbs of a log and the types of a schema. */
 import type { Decimal, RecordAnswer } from "@sealane/wire/api";
+import type { Headers } from "@sealane/wire/session";
 import type { CallOptions } from "./call-options.js";
 import type {
   GetOptions,
@@ -56,6 +57,11 @@ export type BatchRecord<Value = unknown> =
 export interface AppendOptions extends CallOptions {
   /** Names a log with numbers of its own, such as `acme/`. It ends with a slash. */
   readonly prefix?: string | undefined;
+  /**
+   * The credentials of this call's user at a service, or an `idempotency-key` for a call that you
+   * may repeat yourself. A call with headers is not gathered.
+   */
+  readonly headers?: Headers | undefined;
 }
 
 export interface EventsOptions extends CallOptions {

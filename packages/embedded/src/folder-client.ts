@@ -79,7 +79,7 @@ export class FolderClient extends ServiceClient {
     return this.#checkpoints === undefined ? plain : this.#checkpoints.addTo(plain, { serviceCertificate, crypto });
   }
 
-  override async report(options: ReportOptions = {}): Promise<ReadableStream<Uint8Array>> {
+  override async report(options: ReportOptions = {}): ReturnType<ServiceClient["report"]> {
     await this.#renewCertificate(options?.timeoutMs);
     const { makeReport } = await import("@sealane/client/report/internal");
     return makeReport(this, options, this.#checkpoints?.anchoring ?? earlierStamps(this.#path));

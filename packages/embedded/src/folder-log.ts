@@ -18,8 +18,14 @@ export async function anchorsIn(folder: string, file: () => FileContent): Promis
   const note = await readNote(log);
   const last = await lastSeqnoOf(file());
   const timestamps = await timestampsFor(file(), log, note);
-  const isStamped = last === 0 || timestamps.some(({ checkpoint }) => Number(checkpoint.split("\n")[1]) > last);
-  return { log, note, timestamps, isPublished: parseCheckpoint(note).size > last, isStamped };
+  const { isStamped } = await import("@sealane/client/report/internal");
+  return {
+    log,
+    note,
+    timestamps,
+    isPublished: parseCheckpoint(note).size > last,
+    isStamped: isStamped(last, timestamps),
+  };
 }
 
 /** For a program without `checkpoints`. Like a command, it takes the time stamps that are there. */

@@ -16,7 +16,7 @@ export function addEvents(program: Command, io: Io): void {
   const command = addCommand(program, "events", {
     summary: "print the events of a log, by caller and period",
     description:
-      "Print what programs have stored with `ledger.append`. A date means that whole day in UTC. A caller is unchecked " +
+      "Print what programs have stored with `ledger.append`. A date means that whole day in UTC. A caller is unverified " +
       "if only the program has given that name. To prove the events, use `sealane proof export`.",
     example: "events --caller ada --newest-first --limit 50 --data-dir ledger",
   })
@@ -42,6 +42,6 @@ export function addEvents(program: Command, io: Io): void {
 }
 
 function lineOf({ key, time, caller, isProgramsWord, value }: AppendedEvent): string {
-  const who = caller === undefined ? [] : [`by ${JSON.stringify(caller)}${isProgramsWord ? " (unchecked)" : ""}`];
+  const who = caller === undefined ? [] : [`by ${JSON.stringify(caller)}${isProgramsWord ? " (unverified)" : ""}`];
   return [key, time, ...who, writeJson(value)].join("  ");
 }

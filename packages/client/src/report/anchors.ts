@@ -49,11 +49,19 @@ export function publishedLog(
       const found = policy ? await coveringNote(last, { log, policy, waitMs, signal }) : { note: await readNote(log) };
       if ("lack" in found) throw new Error(`no quorum has signed within ${waitMs} ms: ${found.lack}`);
       const timestamps = await timestampsFor(file(), log, found.note);
-      if (policy !== undefined || timestamps.length > 0) return { log, note: found.note, timestamps };
-      if (last === 0) return undefined; // The file shows no entry that could have a time stamp.
-      throw new Error("the log has no time stamp for these entries yet");
+      if (policy === undefined && !isStamped(last, timestamps)) {
+        if (timestamps.length === 0) throw new Error("the log has no time stamp for these entries yet");
+        process.emitWarning("a report has entries without a time stamp. Publish the log first", "Sealane");
+      }
+      return policy === undefined && timestamps.length === 0 ? undefined : { log, note: found.note, timestamps };
     },
   };
+}
+
+/** @param last - The last entry that a file shows, or 0. */
+export function isStamped(last: number, timestamps: Anchors["timestamps"]): boolean {
+  // The second line of a checkpoint is the size of its tree.
+  return last === 0 || timestamps.some(({ checkpoint }) => Number(checkpoint.split("\n")[1]) > last);
 }
 
 /** It yields nothing before the verifier has accepted the whole new file. */

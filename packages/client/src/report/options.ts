@@ -4,6 +4,9 @@ import type { ExportFacts, ProvenChange } from "@sealane/verify/parts";
 import type { CallOptions } from "../call-options.js";
 import type { TrustOptions } from "../evidence-types.js";
 
+/** `new Response`, `writeFile` and `pipeline` all take it. */
+export type ReportStream = ReadableStream<Uint8Array> & AsyncIterable<Uint8Array>;
+
 export interface Reporting {
   /**
    * Makes the auditor's file of a period, as `sealane proof export` does. It is a web page with each
@@ -13,7 +16,7 @@ export interface Reporting {
    * const file = await ledger.report({ from, to, title: "November" });
    * return new Response(file, { headers: { "content-type": "text/html" } });
    */
-  report(options?: ReportOptions): Promise<ReadableStream<Uint8Array>>;
+  report(options?: ReportOptions): Promise<ReportStream>;
 }
 
 /** The time limit counts for each request. */

@@ -11,7 +11,7 @@ import { trustOf } from "../past.js";
 import { endOfPeriod } from "../period-end.js";
 import { Proofs } from "../proofs.js";
 import { type Anchoring, anchored, publishedLog } from "./anchors.js";
-import type { ReportOptions } from "./options.js";
+import type { ReportOptions, ReportStream } from "./options.js";
 
 const TEXT_CHARS_MAX = 200;
 const OPTIONS: Known<ReportOptions> = {
@@ -20,11 +20,7 @@ const OPTIONS: Known<ReportOptions> = {
 };
 
 /** @param own - The log of an embedded ledger. @throws {ClientError} */
-export async function makeReport(
-  client: Client,
-  options: ReportOptions,
-  own?: Anchoring,
-): Promise<ReadableStream<Uint8Array>> {
+export async function makeReport(client: Client, options: ReportOptions, own?: Anchoring): Promise<ReportStream> {
   refuseUnknown("report", options, OPTIONS);
   const { from: since = new Date(0), to, prefix, title, issuer, endpoint, checkpoints, signal } = options;
   requirePeriod(since, to);
@@ -34,6 +30,7 @@ export async function makeReport(
   let anchoring = checkpoints === false ? undefined : own;
   if (checkpoints !== undefined && checkpoints !== false) anchoring = publishedLog(checkpoints, options);
   const { record = anchoring?.policy !== undefined, callers = false, onPage = warnOfLimits } = options;
+  if (typeof onPage !== "function") throw malformed('"onPage" must be a function');
   if (!record && anchoring?.policy !== undefined)
     throw malformed('witnesses sign only what the ledger records. Leave out "record"');
 
@@ -75,7 +72,7 @@ async function* encoded(texts: AsyncIterable<string>): AsyncGenerator<Uint8Array
 }
 
 /** It waits for the first part, and asks for each later one only when the reader needs it. */
-async function streamOf(parts: AsyncGenerator<Uint8Array, void>): Promise<ReadableStream<Uint8Array>> {
+async function streamOf(parts: AsyncGenerator<Uint8Array, void>): Promise<ReportStream> {
   let first: IteratorResult<Uint8Array, void> | undefined = await parts.next();
   return new ReadableStream({
     async pull(controller) {
