@@ -28,7 +28,7 @@ export function accountsApp({ kv, node }: Pick<Library, "kv" | "node">, version:
       each: (tx, id, { amount }) => void tx.map(accountsOf(kv, before + 1)).put(id, { amount, form: before + 1 }),
     }),
   );
-  return node.defineApp({
+  const app = node.defineApp({
     name: MAP,
     authenticate: [node.apiKey()],
     inspect: node.everyone,
@@ -65,6 +65,9 @@ export function accountsApp({ kv, node }: Pick<Library, "kv" | "node">, version:
       "GET /changes": node.changes({ allow, map: accounts, prefix: () => "" }),
     },
   });
+  // The service also keeps a log, with the routes of the default application.
+  const ofRecords = node.recordsApp.routes.filter(({ segments: [first] }) => first !== "changes");
+  return { ...app, routes: [...app.routes, ...ofRecords] };
 }
 
 /** Release 0.1.0 has no users and no migrations, and defines endpoints in another way. */

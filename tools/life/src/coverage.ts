@@ -24,6 +24,7 @@ const OTHER_TASKS: Readonly<Record<string, string>> = {
 const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Committed writes stay": ["reads", "history"],
   "Reads are up to date": ["reads", "history"],
+  "Appended records never change": ["events"],
   "The past stays readable": ["history", "copies"],
   "No write has a time in the future": ["times"],
   "A reader that resumes misses nothing": ["readers"],

@@ -1,5 +1,5 @@
 /** The service of one life, as its operator and its users know it. */
-import { Auditor, type ProvingClient } from "@sealane/client";
+import { Auditor, type RecordsClient } from "@sealane/client";
 import type { SeededRandom } from "@sealane/sim";
 import { type ReceiptCrypto, suiteCrypto } from "@sealane/verify";
 import { fieldsOf, formatTxId, parseTxId } from "@sealane/wire";
@@ -43,7 +43,7 @@ export class Service {
   }
 
   /** Asks a node as the first user, or as another one. */
-  async ask<T>(node: NodeNumber, use: (client: ProvingClient) => Promise<T>, user = this.users[0]): Promise<T> {
+  async ask<T>(node: NodeNumber, use: (client: RecordsClient) => Promise<T>, user = this.users[0]): Promise<T> {
     const client = this.world.connect(node, user);
     try {
       return await use(client);
@@ -80,7 +80,7 @@ export class Service {
       value: { amount: this.newAmount(), form: this.version },
       replaces: index < 3 && accounts.has(key) ? this.model.changesOf("reads", key).at(-1)?.txId : undefined,
     }));
-    const send = (client: ProvingClient) =>
+    const send = (client: RecordsClient) =>
       Promise.all(
         calls.map(({ key, value: { amount }, replaces }) =>
           client.call(`PUT /accounts/${key}`, { query: { amount: `${amount}`, if: replaces } }).then(fieldsOf),

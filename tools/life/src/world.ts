@@ -2,7 +2,7 @@
  * What a life needs from the place where its service runs. The simulator and real processes both
  * provide it. Each method is one thing that an operator does, and returns when that is done.
  */
-import type { ProvingClient } from "@sealane/client";
+import type { ProvingClient, RecordsClient } from "@sealane/client";
 import type { CryptoSuite } from "@sealane/crypto";
 import type { BackupPlace } from "@sealane/ledger/backup";
 import type { LogSource } from "@sealane/ledger/witness";
@@ -64,7 +64,7 @@ export interface World {
 
   idOf(node: NodeNumber): string;
   /** A client that asks only this node, so that no other node hides a fault. */
-  connect(node: NodeNumber, user: User | undefined): ProvingClient;
+  connect(node: NodeNumber, user: User | undefined): RecordsClient;
   /** Sends one write in a way that nodes of all releases understand. @returns the answer. */
   put(node: NodeNumber, path: string, user: User | undefined): Promise<unknown>;
 

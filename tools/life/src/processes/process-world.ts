@@ -7,7 +7,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { connect, type ProvingClient } from "@sealane/client";
+import { connect, type ProvingClient, type RecordsClient } from "@sealane/client";
 import type { CryptoSuite } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { open } from "@sealane/embedded";
@@ -156,7 +156,7 @@ export class ProcessWorld implements World {
     return this.#machine(node).process.nodeId;
   }
 
-  connect(node: NodeNumber, user: User | undefined): ProvingClient {
+  connect(node: NodeNumber, user: User | undefined): RecordsClient {
     const { apiUrl, serviceCertificate } = this.#server(node);
     return connect({
       urls: [apiUrl],

@@ -1,6 +1,6 @@
 /** Gets proofs and auditors' files from a node, and says what the model expects them to show. */
 import { deepStrictEqual } from "node:assert";
-import { Proofs, type ProvingClient } from "@sealane/client";
+import { Proofs, type RecordsClient } from "@sealane/client";
 import type { ProvenChange, ReceiptCrypto } from "@sealane/verify";
 import { auditFileEnd, auditFilePage, DATA_START, type ExportFacts, firstLine } from "@sealane/verify/parts";
 import { formatTxId, fromUtf8 } from "@sealane/wire";
@@ -20,7 +20,7 @@ export interface Exported {
 }
 
 export async function exportOf(
-  client: ProvingClient,
+  client: RecordsClient,
   crypto: ReceiptCrypto,
   { since, until }: Period,
 ): Promise<Exported> {

@@ -3,7 +3,7 @@
  * today's certificate, and a node or the backup.
  */
 import { rejects } from "node:assert";
-import { Auditor, Proofs, type ProvingClient } from "@sealane/client";
+import { Auditor, Proofs, type RecordsClient } from "@sealane/client";
 import { auditFileStart } from "@sealane/receipt/audit";
 import { type KeyHistory, type Valid, verify } from "@sealane/verify";
 import { DATA_START } from "@sealane/verify/parts";
@@ -49,7 +49,7 @@ export function keptFiles(service: Service): Check {
     return verdict;
   }
 
-  async function obtain(client: ProvingClient, kind: Kind): Promise<File> {
+  async function obtain(client: RecordsClient, kind: Kind): Promise<File> {
     if (kind === "audit-file") {
       const { file, lastPage } = await exportOf(client, crypto, anyPeriod(service));
       return { kind, content: file, signed: lastPage, endpoint: "/changes" };
@@ -62,7 +62,7 @@ export function keptFiles(service: Service): Check {
     return { kind, content, signed: content, endpoint };
   }
 
-  async function confirm(client: ProvingClient, { kind, content, signed, endpoint }: File): Promise<Valid<Kind>> {
+  async function confirm(client: RecordsClient, { kind, content, signed, endpoint }: File): Promise<Valid<Kind>> {
     if (kind !== "receipt")
       return new Proofs(client, { crypto }).confirm(signed, (history) => judge(content, history), { endpoint });
     const { consistency } = await new Auditor(client, { crypto }).confirm(content);
@@ -74,7 +74,7 @@ export function keptFiles(service: Service): Check {
     return kind === "proof" && model.isRefused(PROMISE, mark);
   }
 
-  async function checkWithNode(client: ProvingClient, file: KeptFile): Promise<void> {
+  async function checkWithNode(client: RecordsClient, file: KeptFile): Promise<void> {
     const { about, mark, rooted, said } = file;
     if (model.isRefused(PROMISE, rooted))
       return rejects(confirm(client, file), { name: "ContradictionError" }, `${about} shows what is lost`);

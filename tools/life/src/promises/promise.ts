@@ -1,5 +1,5 @@
 /** What the checks of all promises have in common. */
-import type { ProvingClient } from "@sealane/client";
+import type { RecordsClient } from "@sealane/client";
 import { fieldsOf } from "@sealane/wire";
 import type { Change, Model } from "../model.js";
 import type { Service } from "../service.js";
@@ -8,7 +8,7 @@ import type { NodeNumber } from "../world.js";
 /** The node that is asked. */
 export interface Asked {
   readonly node: NodeNumber;
-  readonly client: ProvingClient;
+  readonly client: RecordsClient;
 }
 
 /** Checks one promise throughout one life. */
@@ -55,7 +55,7 @@ export function originOf(model: Model, promise: string, change: Change): object 
 
 /** Reads all pages of the `changes` endpoint. */
 export async function transactionsAt(
-  client: ProvingClient,
+  client: RecordsClient,
   query: string,
 ): Promise<Readonly<Record<string, unknown>>[]> {
   const transactions = [];

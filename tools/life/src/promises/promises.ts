@@ -2,6 +2,7 @@
 import type { Service } from "../service.js";
 import { backup } from "./backup.js";
 import { copies } from "./copies.js";
+import { events } from "./events.js";
 import { periods } from "./exports.js";
 import { followers } from "./followers.js";
 import { history } from "./history.js";
@@ -15,6 +16,7 @@ import { witnesses } from "./witnesses.js";
 
 export const PROMISES: Readonly<Record<string, readonly ((service: Service) => Check)[]>> = {
   reads: [reads],
+  events: [events],
   history: [history],
   times: [times],
   readers: [watches, followers],

@@ -3,7 +3,7 @@
  * signatures, and pass offline with the auditor's policy.
  */
 import { rejects } from "node:assert";
-import { Proofs, type ProvingClient } from "@sealane/client";
+import { Proofs, type RecordsClient } from "@sealane/client";
 import { type AuditRow, parsePolicy, verify } from "@sealane/verify";
 import {
   addWitnesses,
@@ -49,7 +49,7 @@ export function witnesses(service: Service): Check {
     mark = model.mark;
   }
 
-  async function record(client: ProvingClient): Promise<Recorded[]> {
+  async function record(client: RecordsClient): Promise<Recorded[]> {
     const proofs = new Proofs(client, { crypto });
     const { since, until } = anyPeriod(service);
     const at = new Date(until.getTime() - 1);

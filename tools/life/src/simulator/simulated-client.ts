@@ -1,5 +1,5 @@
 /** The real client, with a simulated node in place of the network, and in virtual time. */
-import { type Clock, connect, type Fetch, type ProvingClient } from "@sealane/client";
+import { type Clock, connect, type Fetch, type RecordsClient } from "@sealane/client";
 import type { Answer, Cluster, SimulatedNode, SimulatedRequest } from "@sealane/sim/cluster";
 import { utf8 } from "@sealane/wire";
 import { headersOf, type User } from "../world.js";
@@ -11,7 +11,7 @@ export function simulatedClient(
   node: SimulatedNode,
   serviceCertificate: string,
   user: User | undefined,
-): ProvingClient {
+): RecordsClient {
   const origin = `https://${node.config.apiAddress}`;
   const fetch: Fetch = async (url, { method, headers, body }) => {
     const answer = ask(cluster, node, { method, path: url.slice(origin.length), headers, body: utf8(body ?? "") });

@@ -2,7 +2,7 @@
  * A service in the simulator: real cores on simulated disks, in virtual time. An
  * earlier release is today's core that knows only the formats of that release.
  */
-import type { ProvingClient } from "@sealane/client";
+import type { RecordsClient } from "@sealane/client";
 import type { CryptoSuite } from "@sealane/crypto";
 import { simulatedSuite } from "@sealane/crypto/simulated";
 import { entriesFrom, LedgerError } from "@sealane/ledger";
@@ -102,7 +102,7 @@ export class SimulatedWorld implements World {
     return this.#node(node).id;
   }
 
-  connect(node: NodeNumber, user: User | undefined): ProvingClient {
+  connect(node: NodeNumber, user: User | undefined): RecordsClient {
     return simulatedClient(this.#cluster, this.#node(node), this.certificate, user);
   }
 
