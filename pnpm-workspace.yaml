@@ -2,6 +2,8 @@ packages:
   - packages/*
   - apps/*
   - examples/*
+  # Users copy it, and install the package `sealane`. Next.js is too large for every clone.
+  - "!examples/web-log"
   - bench
   - deploy
   - tools/*

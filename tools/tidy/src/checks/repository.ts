@@ -13,6 +13,8 @@ const SKIPPED = new Set(["node_modules", "dist", "coverage"]);
 const REFERENCE = "apps/site/reference";
 /** A folder such as `0.1.0` keeps files of that release, which nobody may change. */
 const RELEASE = /^\d+\.\d+\.\d+$/;
+/** npm installs it, so it cannot use the catalog. */
+const USERS_PROJECT = "examples/web-log";
 const READ = /\.(tsx?|md|json)$/;
 
 /**
@@ -34,12 +36,12 @@ export function readRepository(root: string, kinds = READ): Repository {
   return files;
 }
 
-/** The folders of all packages, such as `packages/wire`. */
+/** The folders of all packages of the workspace, such as `packages/wire`. */
 export function packageFolders(repository: Repository): readonly string[] {
   const folders = new Set<string>();
   for (const file of repository.keys()) {
     const match = /^((?:packages|apps|examples|tools)\/[^/]+|bench)\/package\.json$/.exec(file);
-    if (match?.[1] !== undefined) folders.add(match[1]);
+    if (match?.[1] !== undefined && match[1] !== USERS_PROJECT) folders.add(match[1]);
   }
   return [...folders].sort();
 }
