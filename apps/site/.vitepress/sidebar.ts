@@ -17,7 +17,7 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
     group("Build", docs("embedded", "applications", "audit-log", "append"), false),
     group("Operate", docs("operations", "planned-changes", "disasters", "console", "upgrading", "attestation"), false),
     group("Prove", docs("auditor", "witnesses"), false),
-    group("Reference", [...docs("api", "files", "limits", "glossary"), "apps/site/reference/README.md"]),
+    group("Reference", [...docs("api", "folder", "files", "limits", "glossary"), "apps/site/reference/README.md"]),
     group("Examples", readmesIn("examples")),
     group("Packages", [...readmesIn("packages"), "apps/cli/README.md"]),
     group("How it works", docs("architecture", "design", "testing")),

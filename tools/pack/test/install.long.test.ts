@@ -60,7 +60,12 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       // A new network namespace has its loopback down. Some containers allow none.
       const alone = await sh("unshare -rn true && echo unshare -rn || true", project);
       expect(await sh(`${alone.trim()} node example.mjs 2>&1`, project)).toBe(/```text\n(.*?)```/s.exec(manual)[1]);
-      expect(await sh("sealane get invoice-1 --data-dir ledger", project)).toBe('{"total":900}\n');
+      expect(await sh("sealane get 0000000001 --data-dir ledger", project)).toBe(
+        '{"action":"invoice.approved","total":900}\n',
+      );
+      expect(await sh("sealane verify report.html --service-cert ledger/service.pem", project)).toContain(
+        "complete: 1 change",
+      );
     });
 
     test("the command finds the application of audit logs", async () => {

@@ -15,8 +15,7 @@ export const TOOLS = [
 const readme = await readFile(join(ROOT, "README.md"), "utf8");
 export const EXAMPLE = /```js\n(.*?)```/s.exec(readme)[1];
 export const PRINTED = /```text\n(.*?)```/s.exec(readme)[1];
-const [IMPORT, ...lines] = EXAMPLE.split("\n");
-const BODY = lines.join("\n");
+const [, IMPORT, BODY] = /^(.*?)\n\n(.*)/s.exec(EXAMPLE);
 /** CommonJS has no `await` at the top. */
 const IN_A_FUNCTION = `${IMPORT}\nasync function main() {${BODY}}\nvoid main();\n`;
 /** The same as the body of a function that returns what it would print. */

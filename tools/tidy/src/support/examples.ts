@@ -26,7 +26,9 @@ export function writeExamples(folder: string, blocks: readonly string[]): readon
     const name = /^\/\/ ([a-z-]+)\.ts\n/.exec(block)?.[1] ?? `example-${index + 1}`;
     const file = path.join(folder, `${name}.ts`);
     // `sealane/kv` is `@sealane/kv`, as people install it.
-    const code = recordResults(block).replaceAll('from "sealane/', 'from "@sealane/');
+    const code = recordResults(block)
+      .replaceAll('from "sealane/', 'from "@sealane/')
+      .replaceAll('from "sealane"', 'from "@sealane/embedded"');
     // Without an import or export, the file would be a script, which cannot use `await`.
     writeFileSync(file, `${code}\nexport {};\n`);
     return file;
