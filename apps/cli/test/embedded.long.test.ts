@@ -22,6 +22,25 @@ async function run(code: number, ...args: string[]): Promise<string> {
   return text;
 }
 
+test("`events` finds a caller's events in a period, and prints their text as text", async () => {
+  const at = await newDirectory();
+  let now = Date.UTC(2025, 10, 29, 23);
+  const ledger = await open(at("ledger"), { clock: () => now });
+  for (const as of ["ada", "ada", "adam", "ada"]) {
+    await ledger.append({ id: 2n ** 63n, note: "\u009b2J" }, { as, prefix: "acme/" });
+    now += 10 * 3_600_000;
+  }
+  await ledger.close();
+  const events = (code, flags) => run(code, "events", "--data-dir", at("ledger"), ...flags.split(" "));
+  expect(await events(0, "--caller ada --from 2025-11-30 --to 2025-11-30")).toBe(
+    'acme/0000000002  2025-11-30T09:00:00.000Z  by "ada" (unverified)  {"id":9223372036854775808,"note":"\\u009b2J"}',
+  );
+  expect(JSON.parse(await events(0, "--prefix acme/ --newest-first --limit 1 --json")).key).toBe("acme/0000000004");
+  expect(await events(0, "--caller grace")).toContain("no such event");
+  expect(await events(1, "--prefix acme")).toContain("must end with a slash");
+  expect(await events(2, "--from 2025-12-01 --to 2025-11-01")).toContain("before --to");
+});
+
 test("commands use a folder with and without its program, and after a restore", { timeout: 120_000 }, async () => {
   const at = await newDirectory();
   const folder = ["--data-dir", at("ledger")];

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished, vi } from "vitest";
-import { open } from "../src/index.js";
+import { open, openTemporary } from "../src/index.js";
 import { neighbours } from "../src/neighbours.js";
 
 /** @returns the path of a folder that does not exist yet. */
@@ -18,6 +18,20 @@ export async function opened(folder, options = {}) {
   const ledger = await open(folder, options);
   onTestFinished(() => ledger.close().catch(() => {}));
   return ledger;
+}
+
+export async function temporary(options = {}) {
+  const ledger = await openTemporary(options);
+  onTestFinished(() => ledger.close());
+  return ledger;
+}
+
+/** @returns the warnings of the process from now on, until the test ends. */
+export function warnings(): string[] {
+  const heard = [];
+  const spy = vi.spyOn(process, "emitWarning").mockImplementation((text) => void heard.push(text));
+  onTestFinished(() => spy.mockRestore());
+  return heard;
 }
 
 /** Until the test ends, a guest in this process uses the socket, as one in another process does. */

@@ -41,8 +41,8 @@ test("the README's example runs, and its folder is backed up and restored", asyn
   const told = await windows.run(`sealane backup backup --data-dir ledger
     sealane ledger recover-secrets backup --encryption-key ledger\\member0.encryption.private.pem --out secrets.json
     sealane restore backup --embedded --data-dir restored --secrets secrets.json --service-cert ledger\\service.pem
-    sealane get invoice-1 --data-dir restored`);
-  expect(told).toMatch(/has the rights of its folder.*\{"total":900\}\n$/s);
+    sealane get 0000000001 --data-dir restored`);
+  expect(told).toMatch(/has the rights of its folder.*\{"action":"invoice.approved","total":900\}\n$/s);
 });
 
 test("eight processes lose and double no write, while the holder is killed and suspended", () =>
@@ -58,9 +58,9 @@ testStrangers(() => windows);
 
 test("a process of 0.4.0 and a new one never both hold a folder", async () => {
   const old = { ...windows, entry: (await libraryOf("0.4.0")).replace("file://", "file:///Z:") };
-  await expectReleasesApart(old, windows);
+  await expectReleasesApart(old, windows, old);
   // 0.4.0 looks for a pipe whose name no holder has any more.
-  await expectReleasesApart(windows, old, false);
+  await expectReleasesApart(windows, old, old, false);
 });
 
 test("cmd gives a program each quoted word and each variable as it was", async () => {

@@ -6,7 +6,7 @@ import { type Embedded, type OpenOptions, open } from "@sealane/embedded";
 import { need } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { expectReleasesApart } from "../../../packages/embedded/test/processes/holding.js";
-import { LINUX } from "../../../packages/embedded/test/processes/system.js";
+import { LINUX, openedOn } from "../../../packages/embedded/test/processes/system.js";
 import { startAuthority } from "../src/authority.js";
 import { GATHERED, STAMPED, TRUSTING } from "../src/make-embedded.js";
 import { hasEmbedded } from "../src/programs.js";
@@ -69,7 +69,29 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
 
   test("is never held by that release and by today's at once", async () => {
     const old = { ...LINUX, entry: await libraryOf(release) };
-    await Promise.all([expectReleasesApart(old, LINUX), expectReleasesApart(LINUX, old)]);
+    await Promise.all([expectReleasesApart(old, LINUX, old), expectReleasesApart(LINUX, old, old)]);
+  });
+
+  test("can go back to that release until its first append, and never after it", async () => {
+    const { dir, report } = await dataOf(release);
+    const folder = join(dir, "embedded/ledger");
+    const old = { ...LINUX, entry: await libraryOf(release) };
+    const before = await openWhole(folder, report, {});
+    await before.putMany([{ key: "note", value: "today", if: "absent" }], { atomic: true });
+    expect(await before.call("GET /node/upgrade")).toMatchObject({ formats: 3, next: null });
+    await before.close();
+    const earlier = await openedOn(old, folder);
+    expect(await earlier("get", "note")).toBe("today");
+    await earlier.kill();
+
+    const ledger = await openWhole(folder, report, { gather: true });
+    const appended = await Promise.all([ledger.append(1), ledger.append(2)]);
+    expect(appended.map(({ key }) => key)).toEqual(["0000000001", "0000000002"]);
+    expect((await ledger.proof("0000000001")).verdict.result).toBe("proven");
+    await ledger.close();
+    await expect(openedOn(old, folder)).rejects.toThrow("Install Sealane 0.5.0 or later");
+    expect((await (await openWhole(folder, report, {})).append(3)).key).toBe("0000000003");
+    await todayIn(join(dir, "embedded")).run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json");
   });
 
   test("is restored whole from its backup", async () => {

@@ -57,6 +57,8 @@ export async function expectRollingUpgrade(release: string): Promise<void> {
     await expect(client.put("Zoë", 1)).rejects.toMatchObject({ code: "malformed" });
     await expect(client.put("id", 2n ** 63n)).rejects.toMatchObject({ code: "malformed" });
   }
+  // The third node would not protect an event.
+  for (const client of clients.slice(urls.length)) await expect(client.append(1)).rejects.toThrow(/formats 4|0\.5\.0/);
   await replace(second, earlier); // a node can go back
   await replace(third, TODAY);
   await replace(second, TODAY);

@@ -9,7 +9,8 @@ import { launch, type System } from "./system.js";
 /** For how long they share it. */
 const SECONDS = 12;
 
-export async function expectCrowdLosesNothing(system: System, causeFaults = killAndSuspend): Promise<void> {
+/** @returns the steps that all processes have printed. */
+export async function runCrowd(system: System, causeFaults = killAndSuspend) {
   const folder = await newFolder();
   const workers = new Map();
   const outputs = [];
@@ -45,6 +46,11 @@ export async function expectCrowdLosesNothing(system: System, causeFaults = kill
       .slice(0, -1)
       .map((line) => JSON.parse(line)),
   );
+  return { folder, steps, faults };
+}
+
+export async function expectCrowdLosesNothing(system: System, causeFaults = killAndSuspend): Promise<void> {
+  const { folder, steps, faults } = await runCrowd(system, causeFaults);
   // A holder may die before the first checkpoint. No fault may damage one.
   expect(steps.filter(({ rebuilds }) => rebuilds && !/has no checkpoint/.test(rebuilds))).toEqual([]);
   const history = new History();

@@ -123,8 +123,15 @@ export async function expectTakeOverBesideBusyGuest(system: System): Promise<voi
 }
 
 /** @param isTold - Whether the second process can learn that the holder has another release. */
-export async function expectReleasesApart(holding: System, coming: System, isTold = true): Promise<void> {
+export async function expectReleasesApart(
+  holding: System,
+  coming: System,
+  earlier: System,
+  isTold = true,
+): Promise<void> {
   const folder = await newFolder();
+  // An earlier release opens only a folder that has its formats.
+  await (await openedOn(earlier, folder)).kill();
   const [holder, newcomer] = await Promise.all([openedOn(holding, folder), actorOn(coming)]);
   const occupant = await readFile(join(folder, "occupant"), "utf8");
   await expect(newcomer("open", folder, { timeoutMs: 12_000 })).rejects.toMatchObject(
