@@ -55,7 +55,7 @@ export function describeProof(facts: ProofFacts, checked: Checked = {}): Descrip
     if (change.value !== undefined) fields.splice(1, 0, bytesField("Value", change.value, change.codecs?.value));
     fields.push(callerField(change.caller), field("Time", iso(change.time)), field("Transaction", txId));
     if (facts.user !== undefined) fields.push(...userFields(facts.user));
-    parts.push(holds("The signed ledger commits to this change, its caller and its time by the primary's clock."));
+    parts.push(holds("The signed ledger proves this change, its caller and its time by the operators' clock."));
     if (change.caller?.endsWith(PROGRAM_SUFFIX))
       parts.push(limit("The program that wrote this has named the caller. Nothing has checked that name."));
   } else if (older !== undefined) {
@@ -90,11 +90,11 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   const parts =
     events === undefined
       ? [
-          holds("The signed ledger commits to each change, its caller and its time by the primary's clock."),
+          holds("The signed ledger proves each change, its caller and its time by the operators' clock."),
           vouching(facts, `no change${prefix.length > 0 ? " of a key with this prefix" : ""} is left out`),
         ]
       : [
-          holds("The signed ledger commits to the text of each event, and to the time when it arrived there."),
+          holds("The signed ledger proves the text of each event, and the time when it arrived there."),
           vouching(facts, "it has no other event of this log in the period"),
           limit("An event says what the database said, also about who made the change."),
         ];
@@ -126,7 +126,7 @@ export function describeState(facts: StateFacts, checked: Checked = {}): Descrip
     ...(prefix.length > 0 ? [bytesField("Key prefix", prefix)] : []),
   ];
   const parts = [
-    holds("The signed ledger commits to each value, its caller and its time by the primary's clock."),
+    holds("The signed ledger proves each value, its caller and its time by the operators' clock."),
     vouching(facts, "these were the values at that moment, and that no key is left out"),
   ];
   if (older > 0)
@@ -238,10 +238,7 @@ function vouching(
   switch (basis) {
     case "ledger":
       if (confirmedBy === "ledger") return holds(`The ledger that you have given confirms that ${claim}.`);
-      if (statement !== undefined)
-        return holds(
-          `The ledger has recorded in ${formatTxId(statement.txId)}, at ${iso(statement.time)}, that ${claim}.`,
-        );
+      if (statement !== undefined) return holds(`The ledger has recorded at ${iso(statement.time)} that ${claim}.`);
       return holds(`The links between the ledger's entries prove that ${claim}.`);
     case "service": {
       const states = confirmedBy === undefined ? "states with its signature" : "has confirmed with its current key";
