@@ -30,8 +30,13 @@ type Checks = VerifyOptions & { readonly crypto: ReceiptCrypto };
 interface Found {
   readonly finding: Finding;
   readonly anchors?: Anchors;
+  /** Whether a row of an auditor's file has a caller whom an embedded program has named. */
+  readonly hasUnverifiedCallers?: boolean;
 }
 
+const CALLERS_UNCHECKED = limit(
+  "The program that wrote to the ledger has named callers. Nothing has checked those names.",
+);
 const VIEWER_UNCHECKED = limit("The page in this file was not checked, so a browser may show anything.");
 const TIMESTAMPS_UNCHECKED = limit(
   "The file has time stamps. They count only if `sealane verify` gets the authority's certificate from you.",
@@ -132,6 +137,7 @@ async function judge(found: Found, salt: Uint8Array | undefined, checks: Checks)
   requireAsked(finding, checks.asked);
   const witnessed = await checkWitnesses(found, checks);
   const limits = [
+    ...(found.hasUnverifiedCallers ? [CALLERS_UNCHECKED] : []),
     ...("viewer" in finding && checks.isKnownViewer === undefined ? [VIEWER_UNCHECKED] : []),
     ...(hasWitnesses && witnessed === undefined ? [WITNESSES_UNCHECKED] : []),
     ...(hasTimestamps && dated === undefined ? [TIMESTAMPS_UNCHECKED] : []),

@@ -1,4 +1,5 @@
 /** Gives each line of an auditor's file to its check (docs/spec/proofs.md §7). */
+import { PROGRAM_SUFFIX } from "@sealane/wire";
 import type { Finding } from "../kinds.js";
 import { CallersCheck } from "../proof/callers.js";
 import { membersIn, STATE_FORMAT } from "../proof/document.js";
@@ -24,7 +25,8 @@ export async function checkFile(
   chunks: AsyncIterable<Uint8Array>,
   { onRows, isKnownViewer, ...trust }: ProofOptions & Pick<VerifyOptions, "onRows" | "isKnownViewer">,
   demands: AnchorDemands,
-): Promise<{ readonly finding: Finding; readonly anchors: Anchors }> {
+): Promise<{ readonly finding: Finding; readonly anchors: Anchors; readonly hasUnverifiedCallers: boolean }> {
+  let hasUnverifiedCallers = false;
   let file: FileCheck | undefined;
   const lines = readAuditLines(chunks, (head) => {
     if (isKnownViewer?.(head.viewer) === false) throw new ReceiptError("other-viewer", OTHER_VIEWER);
@@ -33,13 +35,14 @@ export async function checkFile(
   for await (const line of lines) {
     const rows = (await file?.add(line)) ?? [];
     file?.anchors.date(rows);
+    hasUnverifiedCallers ||= rows.some(({ caller }) => caller?.endsWith(PROGRAM_SUFFIX));
     await onRows?.(rows, file?.time);
   }
   if (file === undefined) throw new TypeError("a file without a head has thrown before");
   const finding = await file.end();
   file.anchors.date(file.lastRows);
   if (file.lastRows.length > 0) await onRows?.(file.lastRows, file.time);
-  return { finding, anchors: file.anchors };
+  return { finding, anchors: file.anchors, hasUnverifiedCallers };
 }
 
 class FileCheck {
