@@ -45,7 +45,9 @@ test("a pair that loses a node says so, and a waiting write commits later", asyn
   const file = await browser.newPage({ offline: true });
   await file.goto(pathToFileURL(saved).href);
   await file.locator("#verdict.open").waitFor();
-  expect(await file.locator("tbody tr").last().textContent()).toContain(`${time}ada${key}${value}`);
+  expect(await file.locator("tbody tr").last().textContent()).toContain(
+    `${time.replace("T", " ").replace("Z", "")}ada${key}${value}`,
+  );
   await page.frameLocator("iframe").getByRole("cell", { name: key }).waitFor();
   await file.close();
 

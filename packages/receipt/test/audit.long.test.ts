@@ -23,7 +23,6 @@ import { history } from "./history.js";
 need("pdftotext");
 
 const launch = chromiumLaunch();
-const ANYBODY = "Anybody could have made this. It says:";
 const RECORDED = "(recorded in the operators' ledger)";
 
 describe("the auditor's file in Chromium", () => {
@@ -85,12 +84,15 @@ describe("the auditor's file in Chromium", () => {
 
   test.each(["\n", "\r\n", "\r"])("it shows the period, its changes and its signer, with line ends %j", async (end) => {
     const { page, complaints, verdict } = await open(honest.replaceAll("\n", end));
-    expect(verdict).toEqual(["open", `${ANYBODY} The period is complete: 4 changes ${RECORDED}`]);
+    expect(verdict).toEqual(["open", "Not yet checked"]);
+    expect(await page.locator("#claim").textContent()).toBe(
+      `The file says: The period is complete: 4 changes ${RECORDED}.`,
+    );
     expect(await rowsOf(page)).toEqual([
-      ["2026-03-01T00:00:00.999Z", "ada", "invoice-1", "100", "", "2.3"],
-      ["2026-03-01T00:00:00.999Z", "ada", "invoice-2", "250", "", "2.3"],
-      ["2026-03-01T01:00:00.999Z", "bob", "invoice-1", "120was100", "", "2.4"],
-      ["2026-03-01T02:00:00.999Z", "none", "invoice-2", "nonewas250", "removed", "2.5"],
+      ["2026-03-01 00:00:00.999", "ada", "invoice-1", "100", "", "2.3"],
+      ["2026-03-01 00:00:00.999", "ada", "invoice-2", "250", "", "2.3"],
+      ["2026-03-01 01:00:00.999", "bob", "invoice-1", "120was100", "", "2.4"],
+      ["2026-03-01 02:00:00.999", "none", "invoice-2", "nonewas250", "removed", "2.5"],
     ]);
     const fingerprint = await page.locator("#fingerprint").textContent();
     expect(fingerprint).toBe(spkiHash(suite, service.keyPair.publicKey.spki));
@@ -145,6 +147,7 @@ describe("the auditor's file in Chromium", () => {
     expect(await shown("notes")).toEqual(["bad", "The file was not checked", 0]);
     const title = `The period is complete: 4 changes ${RECORDED}`;
     expect(await shown(Buffer.from(`\uFEFF${servicePem}`, "utf16le"))).toEqual(["good", title, 4]);
+    await page.getByText("Details, witnesses").click();
     await page.getByText("The service of your certificate service.pem signed it").waitFor();
   });
 
@@ -155,6 +158,10 @@ describe("the auditor's file in Chromium", () => {
     const title = 'The state at 2026-03-01T07:00:00.000Z is complete: 3 keys with the prefix "a"';
     expect(await choose(page, "certificate", servicePem)).toEqual(["good", `${title} ${RECORDED}`]);
     expect(await choose(page, "policy", policyText("quorum a"))).toEqual(["good", `${title} (witnessed)`]);
+    expect(await page.locator("#cosigned p").allTextContents()).toContain(
+      'The witness "a" signed at 1970-01-01 00:00:01 (UTC).',
+    );
+    expect(await page.locator("#period").textContent()).toBe("As of 2026-03-01 07:00:00 (UTC)");
     await page.getByRole("heading", { name: "Values", exact: true }).waitFor();
     const user = `roles "clerk", "admin"; api-key ${"ab".repeat(32)}`;
     expect((await rowsOf(page)).map(([, ...cells]) => cells.toSpliced(3, 1))).toEqual([
@@ -177,7 +184,7 @@ describe("the auditor's file in Chromium", () => {
     expect(rows[4]?.[2]).toBe(HOSTILE[4]?.replace("\u2028", "U+2028"));
     expect(rows[2]?.[4]).toBe("hex00011b5b33316d");
     expect(await page.locator("tbody").textContent()).not.toMatch(/[\p{Cc}\p{Cf}]/u);
-    expect(await page.locator("tbody :not(tr, td, div, .mark)").count()).toBe(0);
+    expect(await page.locator("tbody :not(tr, td, div, .mark, span.word)").count()).toBe(0);
     // The value "removed" does not look like a removal.
     expect(await page.locator("td:nth-child(5) .mark", { hasText: "removed" }).count()).toBe(1);
     expect(complaints).toEqual([]);
@@ -190,6 +197,7 @@ describe("the auditor's file in Chromium", () => {
     const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
     for (const content of [hostile, hostile.slice(0, -4)]) {
       const { page } = await open(content);
+      await page.locator("details").evaluate((details) => details.setAttribute("open", ""));
       for (const [width, colorScheme] of [
         [390, "light"],
         [1_440, "dark"],
@@ -220,6 +228,14 @@ describe("the auditor's file in Chromium", () => {
     expect(await page.locator("tbody tr").count()).toBe(2);
   });
 
+  test("a block that is taller than a page prints whole", async () => {
+    const numbers = Array.from({ length: 1_200 }, (_, index) => -100_000.5 - index);
+    const ledger = invoices((each) => each.write({ records: { tall: JSON.stringify({ inner: { numbers } }) } }));
+    const { page } = await open(fileOf(ledger.pages("records", MARCH, APRIL)));
+    const text = execFileSync("pdftotext", ["-layout", "-", "-"], { input: await page.pdf(), encoding: "utf8" });
+    expect(text.match(/-\d{6}\.5/g).map(Number)).toEqual(numbers);
+  });
+
   test("100,000 changes are checked, paged and searched", { timeout: 600_000 }, async () => {
     const ledger = invoices((each) => {
       for (let batch = 0; batch < 100; batch++) {
@@ -230,7 +246,10 @@ describe("the auditor's file in Chromium", () => {
     });
     const pages = ledger.pages("records", MARCH, APRIL);
     const { page, complaints, verdict } = await open(fileOf(pages));
-    expect(verdict).toEqual(["open", `${ANYBODY} The period is complete: 100,005 changes ${RECORDED}`]);
+    expect(verdict).toEqual(["open", "Not yet checked"]);
+    expect(await page.locator("#claim").textContent()).toBe(
+      `The file says: The period is complete: 100,005 changes ${RECORDED}.`,
+    );
     expect(await page.locator("tbody tr").count()).toBe(100);
     await page.getByRole("button", { name: "Last" }).click();
     expect(await page.getByRole("status").textContent()).toBe("100,001 to 100,005 of 100,005");

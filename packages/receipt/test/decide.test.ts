@@ -31,7 +31,20 @@ test("with the certificate that it brought, no file is green", async () => {
   const file = await packed(named("a period, recorded"), service, logs.true);
   const policy = { name: "policy.txt", content: policyText("quorum a") };
   const { tone, title } = await decide(file, { carried: servicePem, policy });
-  expect([tone, title]).toEqual(["open", expect.stringMatching(/^Anybody could have made this\./)]);
+  expect([tone, title]).toEqual(["open", "Not yet checked"]);
+});
+
+test("the title says that a file is incomplete, also before the reader has chosen a certificate", async () => {
+  const shown = async (evidence) => decide(await packed(evidence, service), { carried: servicePem });
+  expect((await shown(named("a period with a recovery, recorded"))).title).toMatch(
+    /^Not yet checked.*may lack changes/,
+  );
+  const log = named("an audit log, recorded");
+  const lines = log.lines.map((line) => (line.startsWith('{"salt"') ? "{}" : line));
+  expect(await shown({ ...log, lines })).toMatchObject({
+    tone: "bad",
+    title: expect.stringMatching(/^The period is not complete/),
+  });
 });
 
 test("a log without its events is not green", async () => {

@@ -24,9 +24,9 @@ const SUMMARIES: Readonly<Record<Level, string>> = {
   witnessed:
     "This report agrees with the issuer's ledger, and no row is missing. Your witnesses have confirmed that ledger.",
 };
-const OPEN = 'This report leaves something open. The points with "!" below say what.';
+const OPEN = 'This report leaves something open. The points with "!" in the details say what.';
 const UNKNOWN_ISSUER =
-  "You have not checked who made this report, so do not rely on it yet. The rows fit the certificate that came with it.";
+  "You have not checked who made this report, so do not rely on it yet. Get the issuer's certificate separately from this file.";
 
 export const REFUSED: Advice = {
   summary: "Do not rely on this file.",
@@ -43,7 +43,7 @@ export function adviceOf({ isProven, isBroken, level, hasOwnCertificate, hasChec
   const steps = [
     !hasOwnCertificate &&
       "Get the issuer's certificate (service.pem) in another way than this file, and choose it on this page.",
-    "Check that the time and the data named in the verdict are those that you have asked for.",
+    "Check that the time and the data named in this report are those that you have asked for.",
     !isProven && 'Ask the issuer to explain each point with "!".',
     level === "asserted" && "Ask the issuer for a report that its ledger has recorded (made with --record).",
     level !== "witnessed" &&

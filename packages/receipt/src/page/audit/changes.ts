@@ -3,16 +3,21 @@
  */
 import type { AuditRow, UserRecord } from "@sealane/verify";
 import { COLUMNS_MAX, cellText, columnsOf, decoded, iso } from "@sealane/verify/parts";
-import { type CodecForm, formatTxId, hex, migrationOf } from "@sealane/wire";
-import { type Cell, type Label, type Line, NO_CALLER, type Row, WAS } from "./rows.js";
+import { type CodecForm, formatTxId, hex, migrationOf, PROGRAM_SUFFIX } from "@sealane/wire";
+import { type Content, fieldsOf, hasMembers, memberCell, pastOf, wholeCell } from "./fields.js";
+import { type Cell, type Line, NO_CALLER, type Row, type Table, UNVERIFIED } from "./rows.js";
 
 const EMPTY: Line = { mark: "empty", text: "" };
-const NO_MEMBER: Line = { mark: "none", text: "" };
-
-/** A value as one line, or as its members. */
-type Content = Line | ReadonlyMap<string, string>;
+const FIRST_LABELS = ["Time (UTC)", "Caller", "Key"];
+/** A longer name is no heading for a column. */
+const HEADING_CHARS_MAX = 40;
+/** It puts 9 before 10. */
+const NATURAL = new Intl.Collator("en", { numeric: true });
 
 interface Change {
+  readonly seqno: number;
+  /** It is empty unless the key is text. Numbers and tuples are in order already. */
+  readonly sortKey: string;
   readonly before: Row;
   readonly value: Content;
   /** The last value of the same key in this file. */
@@ -28,20 +33,28 @@ export class ChangeRows {
   /** Whether some value does not fit into the columns of `#members`. */
   #needsRest = false;
   #hasUsers = false;
+  #hasUnverifiedCallers = false;
+  /** Whether the values are nested, or have too many members for a column each. */
+  #isWide = false;
 
   add({ time, caller, key, value, txId, absent = "removed", user, codecs }: AuditRow): void {
     const line = value === undefined ? { mark: absent, text: "" } : lineOf(value, codecs?.value);
     const isJson = typeof line === "string" && (codecs?.value ?? "json") === "json";
     const members = isJson ? columnsOf(line) : undefined;
-    for (const name of members?.keys() ?? []) {
+    for (const [name, text] of members ?? []) {
       if (this.#members.size < COLUMNS_MAX) this.#members.add(name);
       else if (!this.#members.has(name)) this.#needsRest = true;
+      this.#isWide ||= !this.#members.has(name) || name.length > HEADING_CHARS_MAX || /^\[?\{"/.test(text);
     }
     this.#needsRest ||= members === undefined;
     this.#hasUsers ||= user !== undefined;
+    this.#hasUnverifiedCallers ||= caller?.endsWith(PROGRAM_SUFFIX) === true;
     const id = hex(key);
+    const keyLine = lineOf(key, codecs?.key);
     this.#changes.push({
-      before: [iso(time), callerCell(caller), lineOf(key, codecs?.key)],
+      seqno: txId.seqno,
+      sortKey: (codecs?.key ?? "text") === "text" && typeof keyLine === "string" ? keyLine : "",
+      before: [iso(time), callerCell(caller), keyLine],
       value: members ?? line,
       earlier: this.#last.get(id),
       after: [formatTxId(txId), ...(user === undefined ? [] : [userCell(user)])],
@@ -50,46 +63,42 @@ export class ChangeRows {
     else this.#last.set(id, members ?? line);
   }
 
-  end(): { readonly labels: readonly Label[]; readonly rows: readonly Row[] } {
+  end(): Omit<Table, "name"> {
     const names = [...this.#members];
     const hasRest = this.#needsRest || names.length === 0;
-    const rows = this.#changes.map(({ before, value, earlier, after }) => [
+    const changes = this.#changes.sort((a, b) => a.seqno - b.seqno || NATURAL.compare(a.sortKey, b.sortKey));
+    const rows: Row[] = changes.map(({ before, value, earlier, after }) => [
       ...before,
       ...names.map((name) => memberCell(name, value, earlier)),
       ...(hasRest ? [this.#restCell(value, earlier)] : []),
       ...after,
     ]);
     const values = [...names.map((text) => ({ text })), ...(hasRest ? [names.length === 0 ? "Value" : "Other"] : [])];
-    const labels = ["Time (UTC)", "Caller", "Key", ...values, "Transaction", ...(this.#hasUsers ? ["Caller had"] : [])];
-    return { labels, rows };
+    const table = {
+      labels: [...FIRST_LABELS, ...values, "Transaction", ...(this.#hasUsers ? ["Caller had"] : [])],
+      rows,
+      values: { start: FIRST_LABELS.length, end: FIRST_LABELS.length + values.length },
+      hasUnverifiedCallers: this.#hasUnverifiedCallers,
+    };
+    if (!this.#isWide) return table;
+    const byRow = new Map(rows.map((row, index) => [row, changes[index]]));
+    return { ...table, fieldsOf: (row) => fieldsOf(byRow.get(row)?.value ?? EMPTY, byRow.get(row)?.earlier) };
   }
 
   #restCell(value: Content, earlier: Content | undefined): Cell {
-    if (!hasMembers(value)) {
-      const isOther = typeof earlier === "string" && earlier !== value;
-      return isOther ? [value, { mark: WAS, text: earlier }] : value;
-    }
-    const names = new Set([...value.keys(), ...(hasMembers(earlier) ? earlier.keys() : [])]);
-    return [...names].flatMap((name) => {
+    const whole = wholeCell(value, earlier);
+    const names = new Set([value, earlier].flatMap((each) => (hasMembers(each) ? [...each.keys()] : [])));
+    const others = [...names].flatMap((name) => {
       if (this.#members.has(name)) return [];
-      const [now, was] = [value.get(name), hasMembers(earlier) ? earlier.get(name) : undefined];
+      const [now, was] = [value, earlier].map((each) => (hasMembers(each) ? each.get(name) : undefined));
       const named = (text: string) => `${JSON.stringify(name)}: ${text}`;
       return [
         ...(now === undefined ? [] : [named(now)]),
-        ...(was === undefined || was === now ? [] : [{ mark: WAS, text: named(was) }]),
+        ...(was === undefined || was === now ? [] : [pastOf(named(was))]),
       ];
     });
+    return [...whole, ...others];
   }
-}
-
-function memberCell(name: string, value: Content, earlier: Content | undefined): Cell {
-  const now = hasMembers(value) ? value.get(name) : undefined;
-  if (!hasMembers(earlier) || earlier.get(name) === now) return now ?? "";
-  return [now ?? NO_MEMBER, { mark: WAS, text: earlier.get(name) ?? "" }];
-}
-
-function hasMembers(content: Content | undefined): content is ReadonlyMap<string, string> {
-  return content instanceof Map;
 }
 
 function lineOf(bytes: Uint8Array, form: CodecForm | undefined): Line {
@@ -100,6 +109,7 @@ function lineOf(bytes: Uint8Array, form: CodecForm | undefined): Line {
 }
 
 function callerCell(caller: string | undefined): Cell {
+  if (caller?.endsWith(PROGRAM_SUFFIX)) return { mark: UNVERIFIED, text: caller.slice(0, -PROGRAM_SUFFIX.length) };
   const migration = migrationOf(caller);
   return migration === undefined ? (caller ?? NO_CALLER) : { mark: "migration", text: migration };
 }

@@ -14,13 +14,15 @@ import { type Headline, headlineOf } from "../../headline.js";
 import { reasonOf, sentenceOf, witnessesOf } from "../../reader.js";
 import { type Advice, adviceOf, REFUSED } from "./advice.js";
 import { ChangeRows } from "./changes.js";
-import { LOG_LABELS, logRowOf, type Row, type Table } from "./rows.js";
+import { LOG_LABELS, LOG_VALUES, logRowOf, type Row, type Table } from "./rows.js";
+import { momentText, periodText } from "./time.js";
 
 /** Web Crypto needs a promise for each hash, which takes longer than the hash. */
 const crypto = suiteCrypto(nobleVerifier);
 const KINDS = ["audit-file", "state-file"] as const;
 const OTHER_KEY =
   ". If the service has changed its key, choose the certificate that it had then, or check the file with `sealane verify --with`";
+const NOT_CHECKED = "Not yet checked";
 export const NO_SIGNER = "Anybody can start a service and make such a file.";
 
 /** A file that the reader has chosen. */
@@ -49,6 +51,12 @@ export interface Decision extends Headline, Advice {
   readonly table?: Table;
   /** The title of a report whose maker has given it none. */
   readonly subject?: string;
+  /** The period of the changes, or the moment of a state. */
+  readonly period?: string;
+  /** What the file says of itself, unless the title says it. */
+  readonly claim?: string;
+  /** A sentence for each witness of the reader's policy that has signed. */
+  readonly witnesses?: readonly string[];
 }
 
 export async function decide(file: FileContent, trusted: Trusted): Promise<Decision> {
@@ -105,7 +113,7 @@ function accepted(
   const table: Table =
     events === undefined
       ? { name: ofMap, ...rows.ofMap.end() }
-      : { name: ofLog, labels: LOG_LABELS[ofLog], rows: rows.ofLog };
+      : { name: ofLog, labels: LOG_LABELS[ofLog], rows: rows.ofLog, values: LOG_VALUES };
   const subject = `${table.name} of ${quoted(events?.table ?? events?.log ?? facts.map)}`;
   const hasOwnCertificate = own !== undefined;
   const headline = headlineOf(verdict, hasOwnCertificate);
@@ -116,5 +124,22 @@ function accepted(
     hasOwnCertificate,
     hasCheckpoint,
   });
-  return { ...headline, ...advice, result, level, fields, parts, signer, serviceId: facts.serviceId, table, subject };
+  const witnesses = (verdict.witnessed?.cosignatures ?? []).map(
+    ({ witness, time }) => `The witness ${quoted(witness)} signed at ${momentText(1_000 * time)} (UTC).`,
+  );
+  const about = { serviceId: facts.serviceId, subject, period: periodOf(verdict), witnesses };
+  const words = hasOwnCertificate ? {} : withoutCertificate(verdict, headline);
+  return { ...headline, ...words, ...advice, ...about, result, level, fields, parts, signer, table };
+}
+
+/** Good news must wait for the reader's certificate. Bad news is in the title at once. */
+function withoutCertificate({ result, title }: Valid, { tone }: Headline): Pick<Decision, "title" | "claim"> {
+  if (tone === "bad") return { title };
+  const claim = `The file says: ${title}`;
+  return result === "proven" ? { title: NOT_CHECKED, claim: `${claim}.` } : { title: `${NOT_CHECKED}. ${claim}` };
+}
+
+function periodOf({ kind, facts }: Valid<(typeof KINDS)[number]>): string {
+  if (kind === "state-file") return `As of ${momentText(facts.at)} (UTC)`;
+  return facts.events?.isState ? `As of ${momentText(facts.until - 1)} (UTC)` : periodText(facts.since, facts.until);
 }

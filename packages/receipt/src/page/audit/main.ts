@@ -5,6 +5,7 @@ import { create } from "../../create.js";
 import { find } from "../find.js";
 import { type Chosen, type Decision, decide, failure, NO_SIGNER } from "./decide.js";
 import { showRows } from "./table.js";
+import { wordsOf } from "./text.js";
 
 /** No certificate or policy is that long, so the rest of a larger file need not be read. */
 const CHOSEN_BYTES_MAX = 1024 * 1024;
@@ -12,7 +13,10 @@ const CHOSEN_BYTES_MAX = 1024 * 1024;
 const BYTES_PER_TASK = 200_000;
 /** A longer title would push the verdict out of sight. */
 const STATED_CHARS_MAX = 200;
+/** The margin of a printed page has room for this much of the title. */
+const MARGIN_CHARS_MAX = 120;
 
+const more = find("#more", HTMLDetailsElement);
 const progress = find("#progress", HTMLProgressElement);
 /** What the reader has chosen. */
 const files: { certificate?: File | undefined; policy?: File | undefined } = {};
@@ -20,6 +24,8 @@ const files: { certificate?: File | undefined; policy?: File | undefined } = {};
 let stated: { readonly title?: string | undefined; readonly issuer?: string | undefined } = {};
 /** Counts the checks, so that a newer one ends an older one. */
 let checks = 0;
+/** Whether the reader wants to see the details. A bad verdict and a print show them anyway. */
+let wantsDetails = false;
 
 async function check(): Promise<void> {
   const number = ++checks;
@@ -81,16 +87,21 @@ function show(decision: Partial<Decision> & Pick<Decision, "title" | "fields" | 
     table,
     summary = "",
     steps = [],
-    subject,
+    claim = "",
+    witnesses = [],
   } = decision;
-  showHead(subject);
+  showHead(decision);
+  find("#claim", HTMLElement).replaceChildren(...wordsOf(claim));
+  find("#cosigned", HTMLElement).replaceChildren(...witnesses.map((text) => create("p", "", ...wordsOf(text))));
+  find("#choose-certificate", HTMLElement).classList.toggle("primary", tone === "open" && !files.certificate);
   find("#summary", HTMLElement).textContent = summary;
-  find("#steps", HTMLElement).replaceChildren(...steps.map((step) => create("li", "", step)));
-  const list = fields.flatMap(({ label, text }) => [create("dt", "", label), create("dd", "", text)]);
-  const sentences = parts.map(({ sign, text }) => create("p", "part", create("span", "", sign), text));
+  find("#steps", HTMLElement).replaceChildren(...steps.map((step) => create("li", "", ...wordsOf(step))));
+  const list = fields.flatMap(({ label, text }) => [create("dt", "", label), create("dd", "", ...wordsOf(text))]);
+  const sentences = parts.map(({ sign, text }) => create("p", "part", create("span", "sign", sign), ...wordsOf(text)));
   progress.hidden = true;
   find("#verdict", HTMLElement).className = tone;
-  find("#title", HTMLElement).textContent = title;
+  foldDetails();
+  find("#title", HTMLElement).replaceChildren(...wordsOf(title));
   find("#details", HTMLElement).replaceChildren(...(list.length > 0 ? [create("dl", "", ...list)] : []), ...sentences);
   find("#signer", HTMLElement).textContent = signer;
   const fingerprint = find("#fingerprint", HTMLElement);
@@ -98,20 +109,35 @@ function show(decision: Partial<Decision> & Pick<Decision, "title" | "fields" | 
   fingerprint.textContent = serviceId;
   find("#witnesses", HTMLElement).textContent =
     files.policy === undefined
-      ? "Signatures of witnesses count only with a policy of your own, which names them."
+      ? "No witness has been checked. Choose your policy, a file that names the witnesses whom you trust, to see who has signed and when."
       : `Your policy ${visibleText(files.policy.name)} names the witnesses that must have signed.`;
   find("#forget-policy", HTMLButtonElement).hidden = files.policy === undefined;
   showRows(table);
 }
 
+function foldDetails(): void {
+  more.open = wantsDetails || more.closest(".bad") !== null;
+}
+
 /** A file that proves nothing does not get to show its own words. */
-function showHead(subject: string | undefined): void {
+function showHead({ subject, period = "" }: Partial<Decision>): void {
   const { title, issuer } = subject === undefined ? {} : stated;
   const name = title === undefined ? (subject ?? "Records of a Sealane ledger") : shortened(title);
   document.title = name;
-  find("#name", HTMLElement).textContent = name;
+  find("#name", HTMLElement).replaceChildren(...wordsOf(name));
+  find("#period", HTMLElement).replaceChildren(...wordsOf(period));
+  // Nobody has signed the title, so the signed subject stands beside it.
+  find("#subject", HTMLElement).textContent = title === undefined ? "" : (subject ?? "");
+  setMargin("--title", name.length > MARGIN_CHARS_MAX ? `${name.slice(0, MARGIN_CHARS_MAX)}…` : name);
+  setMargin("--period", period);
   find("#issuer", HTMLElement).textContent = issuer === undefined ? "" : `Issued by ${shortened(issuer)}`;
   find("#unsigned", HTMLElement).hidden = (title ?? issuer) === undefined;
+}
+
+/** Sets a text that each printed page repeats. Every character is escaped, so none can be CSS. */
+function setMargin(property: string, text: string): void {
+  const escapes = [...text].map((character) => `\\${character.codePointAt(0)?.toString(16)}`);
+  document.documentElement.style.setProperty(property, `"${escapes.join("")}"`);
 }
 
 function shortened(text: string): string {
@@ -140,4 +166,11 @@ find("#forget-policy", HTMLButtonElement).addEventListener("click", () => {
   files.policy = undefined;
   void check();
 });
+find("summary", HTMLElement).addEventListener("click", () => {
+  wantsDetails = !more.open;
+});
+addEventListener("beforeprint", () => {
+  more.open = true;
+});
+addEventListener("afterprint", foldDetails);
 void check();

@@ -5,16 +5,34 @@ import { actorText, columnLines, iso, keyText, nameText, rawMembers, showEvent }
 import { formatTxId, fromUtf8 } from "@sealane/wire";
 
 /** Plain text of a user, or a word of ours with the text that it explains. */
-export type Line = string | { readonly mark: string; readonly text: string };
+export type Line =
+  | string
+  | {
+      readonly mark: string;
+      readonly text: string;
+      /** Whether it tells what a change has replaced. The CSV leaves such lines out. */
+      readonly isPast?: true;
+    };
 export type Cell = Line | readonly Line[];
 export type Row = readonly Cell[];
 /** A heading of ours, or the name of a member of the values. */
 export type Label = string | { readonly text: string };
 
+/** One part of a value. A value that is not an object has no name. */
+export interface Field {
+  readonly name: string | undefined;
+  readonly cell: Cell;
+}
+
 export interface Table {
   readonly name: "Changes" | "Values" | keyof typeof LOG_LABELS;
   readonly labels: readonly Label[];
   readonly rows: readonly Row[];
+  /** The columns from `start` and before `end` hold the value. */
+  readonly values: { readonly start: number; readonly end: number };
+  /** If columns do not suit the values, the page shows these fields in their place. */
+  readonly fieldsOf?: (row: Row) => readonly Field[];
+  readonly hasUnverifiedCallers?: boolean;
 }
 
 /** The columns for an audit log. */
@@ -22,9 +40,10 @@ export const LOG_LABELS = {
   Events: ["Time (UTC)", "Who", "Table and row", "What changed", "Event"],
   Rows: ["In the ledger since", "Copies", "Key", "Columns", "Transaction"],
 } as const;
+export const LOG_VALUES = { start: 3, end: 4 };
 
-/** Marks what a change has replaced. */
-export const WAS = "was";
+/** Marks a caller whom an embedded program has named. */
+export const UNVERIFIED = "unverified";
 export const NO_CALLER: Line = { mark: "none", text: "" };
 
 export function logRowOf(row: AuditRow): Row {

@@ -4,13 +4,18 @@ import { visibleText } from "@sealane/verify/parts";
 import { create } from "../../create.js";
 import { find } from "../find.js";
 import { csvOf } from "./csv.js";
-import { type Cell, type Label, type Line, type Row, search, type Table, WAS } from "./rows.js";
+import { type Cell, type Field, type Label, type Line, type Row, search, type Table } from "./rows.js";
+import { lineOf } from "./text.js";
+import { plainTime } from "./time.js";
 
 const PAGE_ROWS = 100;
-/** A cell shows this much at first, and each press of its button shows `MORE_CHARS` more. */
+/** A line shows about this much until the reader asks for more. */
 const FIRST_CHARS = 300;
-const MORE_CHARS = 20_000;
+/** An upright A4 page has this much room, in the table's font size in print (audit.css). */
+const PAPER_EMS = 67;
+const NUMBER = /^-?\d+(\.\d+)?$/;
 
+const grid = find("table", HTMLTableElement);
 const section = find("#changes", HTMLElement);
 const query = find("#search", HTMLInputElement);
 const lastPage = () => Math.max(0, Math.ceil(found.length / PAGE_ROWS) - 1);
@@ -22,31 +27,57 @@ const BUTTONS = new Map([
   [find("#last", HTMLButtonElement), lastPage],
 ]);
 
-const NO_TABLE: Table = { name: "Changes", labels: [], rows: [] };
+const NO_TABLE: Table = { name: "Changes", labels: [], rows: [], values: { start: 0, end: 0 } };
 /** The browser has begun to save the file by then. */
 const DOWNLOAD_MS = 60_000;
 
 let table = NO_TABLE;
 let found: readonly Row[] = [];
 let page = 0;
+/** Says for each column whether it holds only numbers. */
+let numeric: readonly boolean[] = [];
+let isPrinting = false;
 
 /** @param proven - Without it, the table is hidden. */
 export function showRows(proven: Table | undefined): void {
   section.hidden = proven === undefined;
   table = proven ?? NO_TABLE;
   find("#changes-title", HTMLElement).textContent = table.name;
-  find("#labels", HTMLElement).replaceChildren(...table.labels.map(headingOf));
+  find("#unverified", HTMLElement).hidden = !table.hasUnverifiedCallers;
+  const labels = table.fieldsOf === undefined ? table.labels : [];
+  numeric = labels.map((_, column) => isValue(column) && table.rows.every((row) => isNumeric(row[column])));
+  find("#labels", HTMLElement).replaceChildren(...labels.map(headingOf));
   filter();
 }
 
-function headingOf(label: Label): HTMLElement {
-  const heading = create("th", typeof label === "string" ? "" : "mono", labelText(label));
+function isValue(column: number): boolean {
+  return column >= table.values.start && column < table.values.end;
+}
+
+function isNumeric(cell: Cell = ""): boolean {
+  return [cell].flat().every((line) => NUMBER.test((typeof line === "string" ? line : line.text) || "0"));
+}
+
+function headingOf(label: Label, column: number): HTMLElement {
+  const heading = create("th", typeof label === "string" ? "" : "member", labelText(label));
+  heading.classList.toggle("number", numeric[column] === true);
   heading.setAttribute("scope", "col");
   return heading;
 }
 
 function labelText(label: Label | undefined = ""): string {
-  return typeof label === "string" ? label : visibleText(label.text.slice(0, FIRST_CHARS));
+  return typeof label === "string" ? label : visibleText(label.text);
+}
+
+/** Shows each row as a block, unless all columns fit without a broken word. */
+function chooseLayout(): void {
+  let isWide = table.fieldsOf !== undefined;
+  if (!isWide) {
+    grid.className = "columns narrowest";
+    const paper = PAPER_EMS * Number.parseFloat(getComputedStyle(grid).fontSize);
+    isWide = grid.offsetWidth > (isPrinting ? paper : find("#sheet", HTMLElement).clientWidth);
+  }
+  grid.className = isWide ? "blocks" : "columns";
 }
 
 function filter(): void {
@@ -56,10 +87,12 @@ function filter(): void {
 
 /** A print has every row and every character, whatever the search says. */
 function showAll(): void {
+  isPrinting = true;
   const rows = document.createDocumentFragment();
   for (const row of table.rows) rows.append(rowOf(row, Number.MAX_SAFE_INTEGER));
   find("#rows", HTMLElement).replaceChildren(rows);
   find("#count", HTMLElement).textContent = `All rows of this file: ${count(table.rows.length)}`;
+  chooseLayout();
 }
 
 function saveCsv(): void {
@@ -72,6 +105,7 @@ function saveCsv(): void {
 
 function turnTo(wanted: number): void {
   page = wanted;
+  isPrinting = false;
   const from = page * PAGE_ROWS;
   const shown = found.slice(from, from + PAGE_ROWS);
   const range =
@@ -81,59 +115,42 @@ function turnTo(wanted: number): void {
   find("#count", HTMLElement).textContent = range + hidden;
   find("#rows", HTMLElement).replaceChildren(...shown.map((row) => rowOf(row, FIRST_CHARS)));
   for (const [button, target] of BUTTONS) button.setAttribute("aria-disabled", String(target() === page));
+  find("nav", HTMLElement).hidden = lastPage() === 0;
+  chooseLayout();
 }
 
 function rowOf(row: Row, chars: number): HTMLElement {
-  return create("tr", "", ...row.map((cell, column) => cellOf(cell, column, chars)));
-}
-
-function cellOf(cell: Cell, column: number, chars: number): HTMLElement {
-  const element = isLine(cell)
-    ? lineOf(cell, "td", chars)
-    : create("td", "", ...cell.map((line) => lineOf(line, "div", chars)));
-  element.dataset.label = labelText(table.labels[column]);
-  return element;
-}
-
-function isLine(cell: Cell): cell is Line {
-  return !Array.isArray(cell);
-}
-
-function lineOf(cell: Line, tag: "td" | "div", firstChars: number): HTMLElement {
-  const { mark, text } = typeof cell === "string" ? { mark: undefined, text: cell } : cell;
-  const element = create(tag, mark === WAS ? "was" : "", ...(mark === undefined ? [] : [create("span", "mark", mark)]));
-  if (text.length <= firstChars) {
-    for (const piece of visible(text)) element.append(piece);
-    return element;
+  const element = create("tr", "");
+  const fields = table.fieldsOf?.(row);
+  for (const [column, cell] of row.entries()) {
+    if (fields !== undefined && isValue(column)) continue;
+    const shown = cellOf(column === 0 ? [cell].flat().map(timeLine) : cell, chars);
+    shown.dataset.label = labelText(table.labels[column]);
+    shown.classList.toggle("value", isValue(column));
+    shown.classList.toggle("number", numeric[column] === true);
+    element.append(shown);
   }
-  const more = create("button", "");
-  let end = 0;
-  const reveal = (chars: number) => {
-    const start = end;
-    end += chars + ((text.codePointAt(start + chars - 1) ?? 0) > 0xffff ? 1 : 0); // a pair stays together
-    more.before(...visible(text.slice(start, end)));
-    if (end >= text.length) more.remove();
-    else more.textContent = `${count(text.length - end)} more`;
-  };
-  more.addEventListener("click", () => reveal(MORE_CHARS));
-  element.append(more);
-  reveal(firstChars);
+  for (const field of fields ?? []) element.append(fieldOf(field, chars));
   return element;
 }
 
-/** Names each character that the verifier would escape, instead of obeying it. */
-function visible(text: string): readonly (string | Node)[] {
-  // The pieces have no backslash, so every escape in them is the verifier's.
-  const pieces = text.split("\\").map((piece) => visibleText(piece).split(/((?:\\u[\da-f]{4})+)/));
-  return pieces.flatMap((parts, at) => [
-    ...(at > 0 ? ["\\"] : []),
-    ...parts.flatMap<string | Node>((part, index) => (index % 2 === 0 ? part : marksOf(JSON.parse(`"${part}"`)))),
-  ]);
+function timeLine(line: Line): Line {
+  return typeof line === "string" ? plainTime(line) : { ...line, text: plainTime(line.text) };
 }
 
-function marksOf(hidden: string): Node[] {
-  const nameOf = (character: string) => `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
-  return [...hidden].map((character) => create("span", "mark", nameOf(character)));
+function fieldOf({ name, cell }: Field, chars: number): HTMLElement {
+  const label = lineOf(name ?? "whole value", chars);
+  label.className = "name";
+  const element = cellOf(cell, chars);
+  element.className = "value";
+  element.prepend(label);
+  return element;
+}
+
+function cellOf(cell: Cell, chars: number): HTMLElement {
+  const element = create("td", "");
+  for (const line of [cell].flat()) if (line !== "") element.append(lineOf(line, chars));
+  return element;
 }
 
 function count(number: number): string {
@@ -143,6 +160,17 @@ function count(number: number): string {
 query.addEventListener("input", filter);
 find("#csv", HTMLButtonElement).addEventListener("click", saveCsv);
 find("#print", HTMLButtonElement).addEventListener("click", () => print());
+let width = innerWidth;
+// A phone changes its height while it scrolls, and a new layout would lose the reader's place.
+addEventListener("resize", () => {
+  if (innerWidth !== width) chooseLayout();
+  width = innerWidth;
+});
 addEventListener("beforeprint", showAll);
 addEventListener("afterprint", () => turnTo(page));
-for (const [button, target] of BUTTONS) button.addEventListener("click", () => turnTo(target()));
+for (const [button, target] of BUTTONS) {
+  button.addEventListener("click", () => {
+    turnTo(target());
+    section.scrollIntoView();
+  });
+}

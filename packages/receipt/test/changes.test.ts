@@ -1,0 +1,61 @@
+/** What the rows of the auditor's page say, without a browser. */
+import { expect, test } from "vitest";
+import { servicePem } from "../../ledger/test/fixture.js";
+import { StampedLedger } from "../../ledger/test/stamped.js";
+import { csvOf } from "../src/page/audit/csv.js";
+import { decide } from "../src/page/audit/decide.js";
+import { periodText } from "../src/page/audit/time.js";
+import { APRIL, fileOf, MARCH } from "./exports.js";
+
+function reportOf(...writes: [records: Record<string, string>, caller?: string][]) {
+  const ledger = Object.assign(new StampedLedger(), { now: MARCH });
+  for (const [records, caller] of writes) ledger.tick().write({ records }, caller);
+  ledger.now = APRIL;
+  return decide(fileOf(ledger.tick().pages("records", MARCH, APRIL)), { carried: servicePem });
+}
+const was = (text: string) => ({ mark: "was", text, isPast: true });
+
+test("the rows of one entry are in natural order, and entries keep theirs", async () => {
+  const { table } = await reportOf([{ "acme/10": "1", "acme/9": "1" }], [{ 10: "1", 9: "1" }]);
+  expect(table.rows.map((row) => row[2])).toEqual(["acme/9", "acme/10", "9", "10"]);
+});
+
+test("a name that a program gave differs from that of a user, and the verdict says so", async () => {
+  const { table, parts, result } = await reportOf([{ 1: "1" }, "ada"], [{ 2: "1" }, "ada (program's word)"]);
+  expect(table.rows.map((row) => row[1])).toEqual(["ada", { mark: "unverified", text: "ada" }]);
+  expect(csvOf(table).at(-1)).toContain("ada (program's word)");
+  const warning = { sign: "!", text: expect.stringContaining("Nothing has checked those names") };
+  expect(parts).toContainEqual(warning);
+  expect(result).toBe("proven");
+  expect((await reportOf([{ 1: "1" }, "ada"])).parts).not.toContainEqual(warning);
+});
+
+test("an object shows the number that it replaced, and a new member is marked, but not in the CSV", async () => {
+  const { table } = await reportOf([{ a: "900" }], [{ a: '{"eur":950}' }], [{ a: '{"eur":950,"paid":true}' }]);
+  expect(table.rows.slice(1).map((row) => row.slice(3, -1))).toEqual([
+    ["950", "", [was("900")]],
+    ["950", ["true", { mark: "new", text: "", isPast: true }], []],
+  ]);
+  expect(csvOf(table).slice(-2).join()).not.toMatch(/was|new|900/);
+});
+
+test("nested members get paths that no name can imitate, and no number is rounded", async () => {
+  const large = '[{"n":12345678901234567890}]';
+  const value = (n: number) => `{"a":{"b":${n}},"a › b":"7","c":[{"d":1.5}],"e":${large},"f":"{\\"g\\":1}","h":{}}`;
+  const { table } = await reportOf([{ a: "900" }], [{ a: value(1) }], [{ a: value(2) }]);
+  expect(table.fieldsOf(table.rows[1])[0]).toEqual({ name: undefined, cell: [was("900")] });
+  expect(table.fieldsOf(table.rows[2]).map(({ name, cell }) => [name, cell])).toEqual([
+    ["a › b", ["2", was("1")]],
+    ['"a › b"', '"7"'],
+    ["c #1 › d", "1.5"],
+    ["e", large],
+    ["f", '"{\\"g\\":1}"'],
+    ["h", "{}"],
+  ]);
+});
+
+test("a period names its last day only if it has all of that day", () => {
+  expect(periodText(MARCH, APRIL)).toBe("2026-03-01 through 2026-03-31 (UTC)");
+  expect(periodText(MARCH + 1, APRIL)).toBe("2026-03-01 00:00:00.001 through 2026-03-31 (UTC)");
+  expect(periodText(0, APRIL + 1)).toBe("From the beginning until 2026-04-01 00:00:00.001 (UTC)");
+});
