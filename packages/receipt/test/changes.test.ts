@@ -15,11 +15,6 @@ function reportOf(...writes: [records: Record<string, string>, caller?: string][
 }
 const was = (text: string) => ({ mark: "was", text, isPast: true });
 
-test("the rows of one entry are in natural order, and entries keep theirs", async () => {
-  const { table } = await reportOf([{ "acme/10": "1", "acme/9": "1" }], [{ 10: "1", 9: "1" }]);
-  expect(table.rows.map((row) => row[2])).toEqual(["acme/9", "acme/10", "9", "10"]);
-});
-
 test("a name that a program gave differs from that of a user, and the verdict says so", async () => {
   const { table, parts, result } = await reportOf([{ 1: "1" }, "ada"], [{ 2: "1" }, "ada (program's word)"]);
   expect(table.rows.map((row) => row[1])).toEqual(["ada", { mark: "unverified", text: "ada" }]);

@@ -42,7 +42,7 @@ describe.each([
     const ledger = new StampedLedger();
     for (const [index, { time, caller, value }] of events.entries()) {
       ledger.now = time;
-      ledger.write({ records: { [index + 1]: JSON.stringify(value) } }, caller + PROGRAM_SUFFIX);
+      ledger.write({ records: { [`${index + 1}`.padStart(10, "0")]: JSON.stringify(value) } }, caller + PROGRAM_SUFFIX);
     }
     ledger.now = APRIL;
     const data = ledger.tick().pages("records", MARCH, APRIL).map(auditFilePage).join("");

@@ -11,13 +11,8 @@ const EMPTY: Line = { mark: "empty", text: "" };
 const FIRST_LABELS = ["Time (UTC)", "Caller", "Key"];
 /** A longer name is no heading for a column. */
 const HEADING_CHARS_MAX = 40;
-/** It puts 9 before 10. */
-const NATURAL = new Intl.Collator("en", { numeric: true });
 
 interface Change {
-  readonly seqno: number;
-  /** It is empty unless the key is text. Numbers and tuples are in order already. */
-  readonly sortKey: string;
   readonly before: Row;
   readonly value: Content;
   /** The last value of the same key in this file. */
@@ -50,11 +45,8 @@ export class ChangeRows {
     this.#hasUsers ||= user !== undefined;
     this.#hasUnverifiedCallers ||= caller?.endsWith(PROGRAM_SUFFIX) === true;
     const id = hex(key);
-    const keyLine = lineOf(key, codecs?.key);
     this.#changes.push({
-      seqno: txId.seqno,
-      sortKey: (codecs?.key ?? "text") === "text" && typeof keyLine === "string" ? keyLine : "",
-      before: [iso(time), callerCell(caller), keyLine],
+      before: [iso(time), callerCell(caller), lineOf(key, codecs?.key)],
       value: members ?? line,
       earlier: this.#last.get(id),
       after: [formatTxId(txId), ...(user === undefined ? [] : [userCell(user)])],
@@ -66,8 +58,7 @@ export class ChangeRows {
   end(): Omit<Table, "name"> {
     const names = [...this.#members];
     const hasRest = this.#needsRest || names.length === 0;
-    const changes = this.#changes.sort((a, b) => a.seqno - b.seqno || NATURAL.compare(a.sortKey, b.sortKey));
-    const rows: Row[] = changes.map(({ before, value, earlier, after }) => [
+    const rows: Row[] = this.#changes.map(({ before, value, earlier, after }) => [
       ...before,
       ...names.map((name) => memberCell(name, value, earlier)),
       ...(hasRest ? [this.#restCell(value, earlier)] : []),
@@ -81,7 +72,7 @@ export class ChangeRows {
       hasUnverifiedCallers: this.#hasUnverifiedCallers,
     };
     if (!this.#isWide) return table;
-    const byRow = new Map(rows.map((row, index) => [row, changes[index]]));
+    const byRow = new Map(rows.map((row, index) => [row, this.#changes[index]]));
     return { ...table, fieldsOf: (row) => fieldsOf(byRow.get(row)?.value ?? EMPTY, byRow.get(row)?.earlier) };
   }
 
