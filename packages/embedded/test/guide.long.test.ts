@@ -7,7 +7,7 @@ import { program } from "@sealane/tidy/programs";
 import { runReadme } from "@sealane/tidy/readme";
 import { verify } from "@sealane/verify";
 import { expect, onTestFinished, test } from "vitest";
-import { all, opened } from "./support.js";
+import { all, newFolder, opened } from "./support.js";
 
 runReadme(new URL("../../../docs/embedded.md", import.meta.url), new URL("..", import.meta.url));
 
@@ -34,7 +34,8 @@ test("an auditor checks personal details with OpenSSL, and the report after they
 
 test("the service of the guide lets no stranger in, and only the web server name a caller", async () => {
   const users = { web: { apiKey: "web-key", roles: ["web"] }, ada: { apiKey: "ada-key", roles: [] } };
-  const cluster = await startCluster({ app: (await import(left("service.ts"))).default, nodes: 1, users });
+  const dir = await newFolder();
+  const cluster = await startCluster({ dir, app: (await import(left("service.ts"))).default, nodes: 1, users });
   onTestFinished(() => cluster.stop());
   const [web, ada, stranger] = ["web-key", "ada-key", undefined].map((key) => {
     const client = connect({ ...cluster, headers: () => ({ "x-api-key": key }) });
@@ -51,6 +52,20 @@ test("the service of the guide lets no stranger in, and only the web server name
   });
 
   await expect(stranger.append(4)).rejects.toMatchObject({ code: "unauthenticated" });
-  for (const path of ["events", "records", "changes", "records/0000000001/history", "tx", "node/maps/records"])
+  const paths = ["events", "records", "changes", "records/0000000001/history", "node/maps/records"];
+  for (const path of [...paths, "tx"])
     await expect(stranger.call(`GET /${path}`), path).rejects.toMatchObject({ code: "unauthenticated" });
+
+  await cluster.stop();
+  const withoutApp = await startCluster({ dir, nodes: 1 });
+  onTestFinished(() => withoutApp.stop());
+  await stranger.state();
+  const calls = [...paths, "node/maps/records/changes"].map((path) =>
+    stranger.call(`GET /${path}`, { timeoutMs: 3_000 }),
+  );
+  await Promise.all(
+    [...calls, web.append(5, { timeoutMs: 3_000 })].map((call) =>
+      expect(call).rejects.toThrow(/earlier application|nobody browse/),
+    ),
+  );
 });

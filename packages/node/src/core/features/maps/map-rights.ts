@@ -6,6 +6,7 @@ import { isPublicMap, MAP_NAME_CHARS_MAX } from "@sealane/kv";
 import { isProvable } from "@sealane/ledger/append";
 import type { RoutedRequest } from "../../../app/accept.js";
 import { type Caller, requireAllowed } from "../../../app/callers.js";
+import { migrationProgress } from "../../../app/migrations.js";
 import { malformed, RequestError } from "../../../base/errors.js";
 import { patternOf } from "../../../base/routing.js";
 import { callerOfEntry } from "../../../base/tables.js";
@@ -36,8 +37,10 @@ export function mapRights({ config, execution, log }: NodeParts, request: Routed
   }
 
   function refusalOfBrowsing(map: string): RequestError | undefined {
-    const { browse, browsedMaps } = config.app;
-    if (config.development === true || browsedMaps?.has(map) === true) return undefined;
+    const { browse, browsedMaps, migrations } = config.app;
+    if (config.development === true) return undefined;
+    // A node that was started without its `--app` must not show the records of that application.
+    if (browsedMaps?.has(map) === true && migrationProgress(state).done.length <= migrations.length) return undefined;
     if (browse === undefined) return new RequestError("forbidden", NOBODY);
     if (typeof browse !== "function") return undefined;
     const known = identity();
