@@ -78,7 +78,9 @@ function guessWarning(table: string, person: string): string {
   );
 }
 
-function connectTo({ apiKey, headers, ...options }: AuditOptions): Client {
+/** `connect` gets all that is no option of the log, and so warns of a mistyped name. */
+function connectTo({ apiKey, headers, name, tables, writers, relays, ...others }: AuditOptions): Client {
+  const { database, relay, install, restored, databaseTimeoutMs, onError, onWarning, ...options } = others;
   return connect({
     ...options,
     headers: () => ({ ...headers?.(), ...(apiKey !== undefined && { "x-api-key": apiKey.trim() }) }),

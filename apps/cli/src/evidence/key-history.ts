@@ -41,10 +41,11 @@ export async function checkWith<T>(
   check: (history: KeyHistory) => Promise<T>,
 ): Promise<T> {
   if (url !== undefined) {
+    const { claims, ...service } = trust;
     return withService({ ...connection, url: [url] }, async (client) => {
       if (isProofOfValues(file))
-        return new Proofs(client, trust).confirm(await anchoredPart(file.content()), check, { endpoint });
-      const { consistency } = await new Auditor(client, trust).confirm(await receiptIn(file), { claims: trust.claims });
+        return new Proofs(client, service).confirm(await anchoredPart(file.content()), check, { endpoint });
+      const { consistency } = await new Auditor(client, service).confirm(await receiptIn(file), { claims });
       return check({ consistency });
     });
   }
