@@ -34,6 +34,7 @@ const COMMANDS = [
   "init",
   "dev",
   "sim",
+  "events",
   "found",
   "start",
   "join",

@@ -171,5 +171,6 @@ it("names the parameters of the records", () => {
     "limit",
     "order",
     "if",
+    "atomic",
   ]);
 });

@@ -184,7 +184,7 @@ describe("a batch", () => {
       ],
     ],
     ["a record without a value", [["x1", 1], ["x2"]]],
-    ["something else than a pair", [["x1", 1], { key: "x2", value: 1 }]],
+    ["something else than a record", [["x1", 1], { x2: 1 }]],
     ["something else than a list", { x1: 1 }],
     ["too many records", Array.from({ length: BATCH_RECORDS_MAX + 1 }, (_, index) => [`x${index + 1}`, 1])],
   ])("is refused as a whole for %s", (_, records) => {

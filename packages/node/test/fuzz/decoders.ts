@@ -23,6 +23,7 @@ import * as wireBasics from "@sealane/wire";
 import { type NodeId, seqno, utf8, view } from "@sealane/wire";
 import * as wireApi from "@sealane/wire/api";
 import * as wireChannel from "@sealane/wire/channel";
+import { parseAppendAnswer, parseEventsPage } from "@sealane/wire/internal";
 import * as wireMessages from "@sealane/wire/messages";
 import * as wireSession from "@sealane/wire/session";
 import type { LoneCore } from "../lone-core.js";
@@ -215,6 +216,12 @@ export function decoders(world: LoneCore): Target[] {
     answer("parseErrorAnswer", { error }, wire.parseErrorAnswer),
     answer("parseRecordAnswer", shown("/records/ship"), wire.parseRecordAnswer),
     answer("parseRecordsPage", shown("/records"), wire.parseRecordsPage),
+    answer("parseAppendAnswer", { txId, status: "committed", key: "0000000001" }, parseAppendAnswer),
+    answer(
+      "parseEventsPage",
+      { events: [{ key: "0000000001", value: 1, caller: "ada", time: "2026-01-01T00:00:00.000Z", txId }], next: null },
+      parseEventsPage,
+    ),
     answer("parseRemoveAnswer", { txId, status: "committed", removed: true }, wire.parseRemoveAnswer),
     answer("parseWriteAnswer", { status: "committed", txId, created: true }, wire.parseWriteAnswer),
     answer("parseBatchAnswer", { txId, status: "committed", results }, wire.parseBatchAnswer),

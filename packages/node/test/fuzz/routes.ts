@@ -91,6 +91,9 @@ const RECORDS_REQUESTS: Requests = {
   "GET /changes as an export": [
     "/changes?proof=true&prefix=s&since=1970-01-01T00:00:00Z&until=2026-01-01T00:00:00Z&cursor=0-1-0",
   ],
+  "POST /events": ["/events?prefix=a%2F", { value: { total: 900 } }],
+  "GET /events": ["/events?prefix=a%2F&caller=ada&since=1970-01-01T00:00:00Z&limit=3&order=descending"],
+  "POST /records with conditions": ["/records?atomic=true", { records: [{ key: "none", remove: true, if: "absent" }] }],
   "POST /records": [
     "/records?if=absent",
     {
