@@ -89,7 +89,7 @@ export async function* benchLog(isQuick: boolean, project: string): AsyncGenerat
         return runNode(project, ["--input-type=module", "-e", text, join(directory, size), `${sizes[size]}`, task]);
       };
       await run("small", "write");
-      const { ms } = await run("large", "write");
+      await run("large", "write");
       const rounds = await Rounds.run(
         ["small", "large"],
         isQuick ? 3 : 11,
@@ -107,9 +107,8 @@ export async function* benchLog(isQuick: boolean, project: string): AsyncGenerat
         },
         { what: `ms for ${what}`, contestant, result: spreadOf(rounds.values("large", (times) => times[field])) },
       ]);
-      const writing = { what: "µs to append an event", contestant, result: spreadOf([(1_000 * ms) / sizes.large]) };
       const title = `${contestant} with ${sizes.large.toLocaleString("en")} events`;
-      return { title, measures: [], verdicts: [...verdicts, writing], remarks: [] };
+      return { title, measures: [], verdicts, remarks: [] };
     });
   }
 }

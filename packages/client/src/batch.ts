@@ -49,7 +49,9 @@ export function batchOf(records: readonly unknown[], options: PutManyOptions, te
 
 function itemOf(record: unknown, isPlain: boolean) {
   if (Array.isArray(record)) {
-    if (record.length > 2 && !isPlain) throw malformed(FORMS);
+    // A warning would come too late for a condition, because the value would be replaced.
+    const { if: condition, remove } = fieldsOf(record[2]);
+    if (record.length > 2 && (!isPlain || (condition ?? remove) !== undefined)) throw malformed(FORMS);
     if (record.length > 2) warnOnce(`putMany ignores what follows a key and its value, because ${FORMS}`);
     return { key: recordKey(record[0]), value: record[1], isRemoval: false, condition: "" };
   }

@@ -107,6 +107,8 @@ export class ServiceClient implements RecordsClient {
   constructor(options: ConnectOptions, platform: Platform) {
     if (options.attested && !platform.attests) throw malformed("`attested` needs Node.js");
     if (fieldsOf(options).as !== undefined) throw malformed(NO_NAMES);
+    if (options.headers && typeof options.headers !== "function")
+      throw malformed('"headers" must be a function that returns the headers');
     warnOfConnect(platform.folder ? "open" : "connect", options);
     this.#clock = options.clock ?? platform.clock ?? systemClock;
     const random = options.random ?? systemRandom;
@@ -222,7 +224,7 @@ export class ServiceClient implements RecordsClient {
     return eventsOf(options, (path) => this.#get(path, this.#values(parseEventsPage), options));
   }
 
-  /** Only the clients of Node.js make reports, so that no bundle of a page has their large viewer. */
+  /** Only Node.js makes reports, so that no bundle of a page has their large viewer. */
   async report(_options?: ReportOptions): Promise<ReportStream> {
     throw malformed("`report` needs Node.js. Let your server make the file");
   }

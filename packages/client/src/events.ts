@@ -15,7 +15,7 @@ const FIRST_PAGE_EVENTS = 100;
 const OF_APPEND: Known<AppendOptions> = { prefix: ANY, headers: ANY, ...OF_A_CALL };
 const OF_EVENTS: Known<EventsOptions> = {
   ...{ caller: ANY, prefix: ANY, from: ANY, to: ANY, newestFirst: FLAG, limit: ANY, after: ANY },
-  ...OF_A_CALL,
+  ...{ signal: ANY, timeoutMs: ANY },
 };
 
 /** @throws {ClientError} `malformed`. */

@@ -64,7 +64,8 @@ export interface AppendOptions extends CallOptions {
   readonly headers?: Headers | undefined;
 }
 
-export interface EventsOptions extends CallOptions {
+/** It has no `as`, which would look like a filter. */
+export interface EventsOptions extends Omit<CallOptions, "as"> {
   /** Only the events of the caller with this name. */
   readonly caller?: string | undefined;
   /** Only the events whose keys begin with this text. It ends with a slash. Default: all logs. */

@@ -5,7 +5,7 @@ import { fieldName, issueText, type SchemaResult } from "@sealane/wire/internal"
 import { malformed } from "./errors.js";
 import { jsonText } from "./requests.js";
 
-/** Only an asynchronous schema gives a promise. All other writes leave before their call returns. */
+/** Only an asynchronous schema gives a promise. Other writes leave before their call returns. */
 export type Soon<T> = T | Promise<T>;
 
 /** @param what - Names the value in an error. @throws {ClientError} `malformed`. */
@@ -43,7 +43,8 @@ function droppedField(given: unknown, kept: unknown, path: readonly PropertyKey[
   for (const [name, value] of Object.entries(given)) {
     if (value === undefined) continue;
     const inner = [...path, Array.isArray(given) ? Number(name) : name];
-    const dropped = Object.hasOwn(kept, name) ? droppedField(value, fieldsOf(kept)[name], inner) : inner;
+    const own = Object.hasOwn(kept, name) ? fieldsOf(kept)[name] : undefined;
+    const dropped = own === undefined ? inner : droppedField(value, own, inner);
     if (dropped !== undefined) return dropped;
   }
   return undefined;

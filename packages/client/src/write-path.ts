@@ -1,4 +1,4 @@
-/** Takes a write from its call to the writer. It waits for its turn, and leaves with others or alone. */
+/** Takes a write to the writer. It waits for its turn, and leaves with others or alone. */
 import type { Platform } from "./carriers/platform.js";
 import type { Clock } from "./clock.js";
 import { ClientError } from "./errors.js";

@@ -120,7 +120,7 @@ export class Checkpoints {
     }
   }
 
-  /** A report leaves the program at once. So it fails if it lacks what the program has asked for. */
+  /** A report has no verdict to look at. So it fails if it lacks a time stamp or a witness. */
   get anchoring(): Anchoring {
     const find: Anchoring["find"] = async (file) => {
       const found = await this.#anchorsFor(file);

@@ -126,6 +126,7 @@ function checked(name: string, options: OpenOptions, names: readonly string[]) {
   )
     throw new TypeError('"schema" checks records, and this "app" has none. Give its endpoints a schema as `body`');
   if (typeof create !== "boolean") throw new TypeError('"create" must be true or false');
+  if (headers && typeof headers !== "function") throw new TypeError('"headers" must be a function that returns them');
   const named = as === undefined ? undefined : headersFor(as);
   const settings = { ...rest, urls: [], headers: named ? () => ({ ...headers?.(), ...named }) : headers };
   const time = { given: { clock, observer }, clock: clock === undefined ? undefined : checkedClock(clock) };

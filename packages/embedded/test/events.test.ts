@@ -75,6 +75,16 @@ test("gathered appends share an entry, and a refused one leaves no gap", async (
   ]);
 });
 
+test("the report of a log needs its slash, so that it shows no other customer", async () => {
+  let now = START;
+  const ledger = await temporary({ clock: () => now });
+  for (const prefix of ["shop-1/", "shop-10/"]) await ledger.append(1, { prefix });
+  now += 60_000;
+  const asked = { to: new Date(START + 1), onPage() {} };
+  await expect(ledger.report({ ...asked, prefix: "shop-1" })).rejects.toThrow('"shop-1/"');
+  expect(await new Response(await ledger.report({ ...asked, prefix: "shop-" })).text()).toContain("shop-10/");
+});
+
 test("wide events come in several pages", async () => {
   const ledger = await temporary();
   for (const letter of "abcde") await ledger.append(letter.repeat(600_000));
@@ -96,10 +106,10 @@ test("no call changes an event, removes it, or takes a number that is to come", 
       ]),
     () => ledger.putMany([{ key, remove: true }]),
     () => ledger.put(keyOf(2, "a/"), "other"),
-    () => ledger.put(keyOf(2 ** 32 + 1, "a/"), "other"),
   ])
     await expect(attempt()).rejects.toMatchObject({ code: "forbidden" });
   expect(await all(ledger.list())).toEqual([{ key, txId, value: "first" }]);
+  for (const seconds of [1_798_792_611, 2 ** 32 + 1]) await ledger.put(`a/${seconds}`, "no event");
 });
 
 test("an older record with a numbered key stays an ordinary one, and no append replaces it", async () => {

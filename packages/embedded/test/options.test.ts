@@ -10,6 +10,7 @@ test("the new calls refuse an option or a value that they do not know", async ()
       (options) => all(ledger.events(options)),
       ...[
         { user: "ada" },
+        { as: "ada" },
         { caller: null },
         { caller: "" },
         { caller: [] },
@@ -27,6 +28,7 @@ test("the new calls refuse an option or a value that they do not know", async ()
     report: [
       (options) => ledger.report(options),
       { since: new Date() },
+      { as: "ada" },
       { caller: "ada" },
       { title: " " },
       { checkpoints: "log" },
@@ -72,7 +74,9 @@ test("the released calls warn once of an option that they ignore, and of no othe
     expect(heard.splice(0)).toEqual([expect.stringMatching(`^${name} has no option "limit"\\. It has (?!.*secret)`)]);
   }
   await ledger.put("a", 2, { commit: "asnyc" });
-  await ledger.putMany([["a", 3, { if: txId }]]);
+  await ledger.putMany([["a", 3, "more"]]);
+  await expect(ledger.putMany([["a", 4, { if: txId }]])).rejects.toMatchObject({ code: "malformed" });
+  expect(() => connect({ urls: ["https://127.0.0.1:1"], headers: {} })).toThrow("must be a function");
   connect({ urls: ["https://127.0.0.1:1"], timeout: 5 }).close();
   expect(heard).toEqual(
     ['"commit" of put', "putMany ignores", '"timeout"'].map((text) => expect.stringContaining(text)),

@@ -30,6 +30,8 @@ export function addEvents(program: Command, io: Io): void {
   addServiceOptions(command).action(async (flags: EventsFlags) => {
     const { caller, prefix, from, to, newestFirst, limit } = flags;
     if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
+    if (flags.as !== undefined && caller === undefined)
+      io.warnLine("sealane: --as only says who asks. For the events of one caller, give --caller.");
     await withService(flags, async (client) => {
       let isEmpty = true;
       for await (const event of client.events({ caller, prefix, from, to, newestFirst, limit })) {

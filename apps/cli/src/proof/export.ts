@@ -40,7 +40,7 @@ export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledg
         const asked = { from: since, to: until, prefix, endpoint, record, callers, title, issuer, signal };
         const trust = { serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) };
         await write(async function* (onPage) {
-          // The command adds the checkpoint afterwards, so that it leaves a file if the witnesses fail.
+          // The command adds the checkpoint afterwards, so a file is left if witnesses fail.
           const made = client.report({ ...asked, ...trust, checkpoints: false, onPage });
           yield* decodeTextStream(await made.catch(callers ? explainCallers : undefined));
         });

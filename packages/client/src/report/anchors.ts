@@ -76,7 +76,7 @@ export async function* anchored(
     throwIfAborted(signal);
     if (cause instanceof ClientError) throw cause;
     const message = `the report lacks its time stamps or witnesses: ${errorMessage(cause).replace(/\.$/, "")}`;
-    const advice = "Try again, or do without them with `checkpoints: false`";
+    const advice = "After a restore, begin a new log. Otherwise try again, or give `checkpoints: false`";
     throw new ClientError("unreachable", `${message}. ${advice}`, { retryable: true, cause });
   };
   try {
@@ -91,6 +91,7 @@ export async function* anchored(
       isKnownViewer: isOwnViewer,
     });
     if (error?.code === "no-quorum") explain(error);
+    if (error?.code === "not-included") explain(new Error("the log has another history than the ledger"));
     if (error !== undefined) throw refusal("the report with its checkpoint", error);
     yield* second.read();
   } finally {

@@ -17,7 +17,7 @@ interface Waiting {
   readonly onWait?: () => void;
 }
 
-/** Returns the first checkpoint that has this entry and a quorum, or what the last one has lacked. */
+/** Returns the first checkpoint that has this entry and a quorum, or what the last one lacks. */
 export async function coveringNote(
   seqno: number,
   { log, policy, waitMs, signal, onWait }: Waiting,

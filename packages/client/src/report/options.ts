@@ -9,9 +9,9 @@ export type ReportStream = ReadableStream<Uint8Array> & AsyncIterable<Uint8Array
 
 export interface Reporting {
   /**
-   * Makes the auditor's file of a period, as `sealane proof export` does. It is a web page with each
-   * change and its proof. The client checks each page before the stream gets it. After a failure the
-   * stream fails, and what it has given so far passes no check. It needs Node.js.
+   * Makes the auditor's file of a period, as `sealane proof export` does. It is a web page with
+   * each change and its proof. The client checks each page before the stream gets it. After a
+   * failure the stream fails, and what it has given so far passes no check. It needs Node.js.
    * @example
    * const file = await ledger.report({ from, to, title: "November" });
    * return new Response(file, { headers: { "content-type": "text/html" } });
@@ -25,14 +25,14 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   readonly from?: Date | undefined;
   /** The first time that is not part of the period. If it is missing or to come, that is now. */
   readonly to?: Date | undefined;
-  /** Only the keys that begin with this text. */
+  /** Only the keys that begin with this text. That of a log needs its slash. */
   readonly prefix?: string | undefined;
   /** Nothing signs the title and the issuer. Each has at most 200 characters. */
   readonly title?: string | undefined;
   readonly issuer?: string | undefined;
   /** Has the ledger record that no change is missing. Default: only with a policy of witnesses. */
   readonly record?: boolean | undefined;
-  /** Adds the roles and credentials of the service's users. A file always has its callers' names. */
+  /** Adds the roles and credentials of the service's users. A file always names its callers. */
   readonly callers?: boolean | undefined;
   /** The path of an application's `changes` endpoint. Default: that of the records. */
   readonly endpoint?: string | undefined;

@@ -1,8 +1,9 @@
 /** Makes the auditor's file of a period. A program loads this with its first report. */
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
 import { CALLERS_LINE } from "@sealane/verify/parts";
-import { callOptionsOf } from "../call-options.js";
-import { malformed } from "../errors.js";
+import { fieldsOf } from "@sealane/wire";
+import { type CallOptions, callOptionsOf } from "../call-options.js";
+import { ClientError, malformed } from "../errors.js";
 import { requirePeriod, textsIn } from "../events.js";
 import type { Client } from "../interface.js";
 import { ANY, FLAG, type Known, OF_A_CALL, OF_TRUST, refuseUnknown } from "../known-options.js";
@@ -35,6 +36,7 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
     throw malformed('witnesses sign only what the ledger records. Leave out "record"');
 
   const call = callOptionsOf(options);
+  if (endpoint === undefined) await refuseWiderReport(client, prefix, call);
   const trust = trustOf(client, options);
   const proofs = new Proofs(client, trust);
   const until = await endOfPeriod(client, trust, { ...call, until: to }, realClock);
@@ -59,6 +61,20 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
   }
   const plain = encoded(parts());
   return streamOf(anchoring === undefined ? plain : anchored(plain, anchoring, trust, signal));
+}
+
+/** A report goes to outsiders. Both of these mistakes would show them the events of others. */
+async function refuseWiderReport(client: Client, prefix: string | undefined, call: CallOptions): Promise<void> {
+  if (call.as !== undefined) throw malformed('a report has the changes of all callers. Leave out "as"');
+  if (!prefix || prefix.endsWith("/")) return;
+  const query = { prefix: `${prefix}/`, limit: "1" };
+  const page = await client.call("GET /events", { ...call, query }).catch((error: unknown) => {
+    // After such a refusal there is no log of that name.
+    if (!(error instanceof ClientError && error.status !== undefined && error.status < 500)) throw error;
+  });
+  const { key } = fieldsOf(fieldsOf(fieldsOf(page).events)[0]);
+  if (typeof key === "string" && key.startsWith(query.prefix))
+    throw malformed(`this prefix would also show other logs whose names begin so. Give "${query.prefix}"`);
 }
 
 function warnOfLimits({ facts }: Parameters<NonNullable<ReportOptions["onPage"]>>[0]): void {

@@ -59,7 +59,7 @@ export interface Circumstances extends Pick<EndpointRequest, "caller" | "now" | 
   readonly suite: Pick<CryptoSuite, "sha256">;
   /** The time that a new entry would get, unless the last entry has a later one. Default: `now`. */
   readonly ledgerMs?: number;
-  /** Set in an embedded ledger. It has no other node to wait for, so a write may switch to these. */
+  /** Set in an embedded ledger. It waits for no other node, so a write may switch to these. */
   readonly newestFormats?: Formats | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * `POST /events` and `GET /events`. They need the entry's time and a hash, which no handler gets. So
- * they are made without `read` and `write`.
+ * `POST /events` and `GET /events`. They need the entry's time and a hash, which no handler gets.
+ * So they are made without `read` and `write`.
  */
 import type { Reader, Transaction } from "@sealane/kv";
 import { lastTime } from "@sealane/ledger/append";

@@ -108,7 +108,8 @@ export function assertChangeable(state: Reader, key: string): void {
   const id = idOf(key);
   if (id !== undefined && state.has(EVENTS, id))
     throw new RequestError("forbidden", `The record ${key} was appended, so it never changes. Append a correction.`);
-  if (!state.map(records).has(key))
+  // A time in seconds has ten digits too, and no log is likely to count that far.
+  if (key.at(-DIGITS) === "0" && !state.map(records).has(key))
     throw new RequestError("forbidden", `The key ${key} is kept for an appended record. Choose another key.`);
 }
 

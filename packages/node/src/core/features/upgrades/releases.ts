@@ -179,7 +179,7 @@ export class Releases implements Duty {
   }
 
   /**
-   * An embedded ledger switches with its first append. Until then its program can go back to release
+   * An embedded ledger switches with its first append. Until then its program can go back to
    * 0.4.0, and a newer command that only looks into the folder does not lock that program out.
    */
   #keeps(formats: number): boolean {
