@@ -1,19 +1,22 @@
 /** Gets proofs and auditor's files. The page gets them only after they are verified. */
-import { Proofs } from "@sealane/client";
+import { Proofs, type ReportOptions } from "@sealane/client";
 import type { VerifiedProof } from "@sealane/client/proofs";
 import { nativeSuite } from "@sealane/crypto/native";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport, isOwnViewer } from "@sealane/receipt/audit";
+import type { ExportFacts } from "@sealane/verify/parts";
 import { base64, equalBytes, safeText, utf8 } from "@sealane/wire";
 import { userShell } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import type { Link } from "./link.js";
 import { explainOldNode, explainRefusal, mapPath } from "./maps.js";
+import { periodIn } from "./period.js";
 import { ConsoleError } from "./problems.js";
 import type { Question } from "./server.js";
 
 /** The file waits in memory, here and in the page. The command writes one of any size. */
 const FILE_MIB_MAX = 64;
+const FILE_BYTES_MAX = FILE_MIB_MAX * 1024 * 1024;
 const FIELD_CHARS_MAX = 300;
 const OTHER_QUESTION = "a node sent the proof for another map or key. Tell the operators of the service";
 
@@ -54,27 +57,59 @@ function shown(
 export async function auditFile(link: Link, question: Question): Promise<views.Evidence> {
   const { fields, signal } = question;
   const { map, prefix } = fields;
-  const proofs = proofsOf(link);
   const endpoint = `${mapPath(question)}/changes`;
-  const since = timeOf(fields.since) ?? new Date(0);
-  const until = await proofs.endOfPeriod({ until: timeOf(fields.until), signal }).catch(explainOldNode);
-  if (since >= until) throw new ConsoleError("bad-question", "the period must begin in the past, and before its end");
-  let content = auditFileStart(link.pem);
-  try {
-    for await (const { page, facts } of proofs.pages({ since, until, prefix, endpoint, signal })) {
-      content += auditFilePage(page);
-      if (content.length > FILE_MIB_MAX * 1024 * 1024) break;
-      if (facts === undefined) continue;
-      if (facts.map !== map || !equalBytes(facts.prefix, utf8(prefix ?? "")))
-        throw new ConsoleError("wrong-answer", OTHER_QUESTION);
-      const fileName = `audit-${until.toISOString().slice(0, 10)}.html`;
-      return { ...describeExport(facts, { now: Date.now() }), fileName, content: content + auditFileEnd() };
-    }
-  } catch (error) {
-    explainRefusal(error);
+  const seen: { facts?: ExportFacts | undefined; bytes: number } = { bytes: 0 };
+  const onPage: ReportOptions["onPage"] = ({ changes, facts }) => {
+    seen.facts = facts;
+    // A file with time stamps is whole before its first byte comes, so its pages count here too.
+    for (const { key, value } of changes) seen.bytes += key.length + (value?.length ?? 0);
+    if (seen.bytes > FILE_BYTES_MAX) throw tooLarge(endpoint);
+  };
+  const content = await textOf(report(link, { ...periodIn(fields), prefix, endpoint, signal, onPage }))
+    .catch(explainRefusal)
+    .catch(explainOldNode);
+  if (content === undefined) throw tooLarge(endpoint);
+  const { facts } = seen;
+  if (facts === undefined || facts.map !== map || !equalBytes(facts.prefix, utf8(prefix ?? "")))
+    throw new ConsoleError("wrong-answer", OTHER_QUESTION);
+  const fileName = `audit-${new Date(facts.until).toISOString().slice(0, 10)}.html`;
+  return { ...describeExport(facts, { now: Date.now() }), fileName, content };
+}
+
+async function* report(
+  link: Link,
+  options: Pick<ReportOptions, "from" | "to" | "prefix" | "endpoint" | "signal" | "onPage">,
+): AsyncGenerator<Uint8Array, void> {
+  const { client, pem } = link;
+  if (client.report !== undefined)
+    return yield* await client.report({ ...options, serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) });
+  // Any `ProvingClient` can give the pages, though without time stamps.
+  const { from: since = new Date(0), to, prefix, endpoint, signal, onPage } = options;
+  const proofs = proofsOf(link);
+  const until = await proofs.endOfPeriod({ until: to, signal });
+  yield utf8(auditFileStart(pem));
+  for await (const { page, ...read } of proofs.pages({ since, until, prefix, endpoint, signal })) {
+    onPage?.(read);
+    yield utf8(auditFilePage(page));
   }
+  yield utf8(auditFileEnd());
+}
+
+/** @returns undefined if the file is too large. */
+async function textOf(file: AsyncIterable<Uint8Array>): Promise<string | undefined> {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of file) {
+    bytes += chunk.length;
+    if (bytes > FILE_BYTES_MAX) return undefined;
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString();
+}
+
+function tooLarge(endpoint: string): ConsoleError {
   const command = `sealane proof export --endpoint ${userShell(process).word(endpoint)}`;
-  throw new ConsoleError(
+  return new ConsoleError(
     "bad-question",
     `this file would have over ${FILE_MIB_MAX} MiB. Choose a shorter period, or use \`${command}\``,
   );
@@ -82,11 +117,4 @@ export async function auditFile(link: Link, question: Question): Promise<views.E
 
 function proofsOf({ client, pem }: Link): Proofs {
   return new Proofs(client, { serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) });
-}
-
-function timeOf(text: string | undefined): Date | undefined {
-  if (text === undefined) return undefined;
-  if (Number.isNaN(Date.parse(text)))
-    throw new ConsoleError("bad-question", "expected a time such as 2026-03-01T12:00:00Z");
-  return new Date(text);
 }

@@ -2,7 +2,7 @@
  * The console's connections to a service. A console runs for days. So it follows the nodes, renews
  * a member's pass, and reads tokens and certificates again.
  */
-import { type ConnectOptions, connect, type ProvingClient } from "@sealane/client";
+import { type ConnectOptions, connect, type ProvingClient, type RecordsClient } from "@sealane/client";
 import { errorCode, errorMessage } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
 import { ConsoleError, type Explain, isRefusal, NO_RIGHT } from "./problems.js";
@@ -35,6 +35,9 @@ export interface LinkOptions extends Pick<ConnectOptions, "attested" | "clientCe
   readonly explain?: Explain;
   readonly onWarning?: (text: string) => void;
 }
+
+/** The option `ledger` may be a client that lacks these verbs. */
+export type LinkedClient = ProvingClient & Partial<Pick<RecordsClient, "events" | "report">>;
 
 export class Link {
   readonly explain: Explain;
@@ -108,7 +111,7 @@ export class Link {
   }
 
   /** It asks any node that answers. */
-  get client(): ProvingClient {
+  get client(): LinkedClient {
     return this.#connect("", { urls: this.urls, follow: true });
   }
 
