@@ -21,14 +21,14 @@ async function witnessesWith(...lines) {
 
 test("the console names the witnesses whose keys it cannot check", async () => {
   expect(await witnessesWith(`witness newer ${newer}`, "group both all usual newer", "quorum both")).toMatchObject({
-    text: "No quorum",
+    text: "Too few witnesses",
     detail: expect.stringMatching(/do not count, because their keys are not Ed25519: newer\.$/),
   });
 });
 
 test("it has no such note if it can check every key", async () => {
   expect(await witnessesWith("quorum usual")).toMatchObject({
-    text: "No quorum",
+    text: "Too few witnesses",
     detail: expect.not.stringContaining("Ed25519"),
   });
 });

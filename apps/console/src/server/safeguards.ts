@@ -29,9 +29,9 @@ import { problemOf } from "./problems.js";
 /** A copy is late if it lacks entries, and is older than this. */
 const LATE_MS = 86_400_000;
 const SOON = { timeoutMs: 3_000 };
-const NO_BACKUP = "Nodes do not report their backups. Start the console with `--backup PLACE` to see yours.";
+const NO_BACKUP = "The ledger does not know its backups. Start the console with `--backup PLACE` to see yours.";
 const NO_LOG =
-  "Nodes do not know their witnesses. Start the console with `--checkpoints PLACE --policy FILE` to see yours.";
+  "The ledger does not know its witnesses. Start the console with `--checkpoints PLACE --policy FILE` to see yours.";
 
 export interface SafeguardOptions {
   /** The backup to show: a directory or `s3://BUCKET/PREFIX`. */
@@ -96,9 +96,14 @@ async function witnessesOf(link: Link, log: LogSource, policy: WitnessPolicy): P
   });
   const seconds = quorumTime(policy, cosignatures);
   if (seconds === undefined) {
-    return said("bad", "No quorum", "Too few witnesses have signed. `sealane checkpoint publish` says why.", facts);
+    return said(
+      "bad",
+      "Too few witnesses",
+      "Too few witnesses have signed. `sealane checkpoint publish` says why.",
+      facts,
+    );
   }
-  if (seconds === 0) return said("warn", "No quorum demanded", "This policy rules out no other history.", facts);
+  if (seconds === 0) return said("warn", "No witness demanded", "This policy rules out no other history.", facts);
   const found = await reach(link.client, last, seconds * 1_000);
   if (found.state === "bad" || found.state === "unknown") return { ...found, facts };
   try {
@@ -112,7 +117,7 @@ async function witnessesOf(link: Link, log: LogSource, policy: WitnessPolicy): P
       facts,
     );
   }
-  return { ...found, detail: `A quorum has signed this service's history. ${found.detail}`, facts };
+  return { ...found, detail: `Enough witnesses have signed this ledger's history. ${found.detail}`, facts };
 }
 
 /** A log could be that of any ledger, until the receipt of its last write fits it. */
