@@ -10,6 +10,7 @@ export type Fields = Readonly<Record<string, string | undefined>>;
 export type Reply<T> = { readonly answer: T } | { readonly problem: string };
 
 export interface Answers {
+  readonly outline: Outline;
   readonly health: Health;
   readonly backup: Safeguard;
   readonly witnesses: Safeguard;
@@ -24,6 +25,8 @@ export interface Answers {
   readonly history: Page<Change>;
   /** Takes `map`, and optionally `prefix`, `caller`, `since`, `until` and `next`. */
   readonly changes: Page<Transaction>;
+  /** Optionally takes `prefix`, `caller`, `since`, `until` and `next`. The newest comes first. */
+  readonly events: Page<Event>;
   /** Takes `map`, `key` and `at`. */
   readonly proof: Evidence;
   /** Takes `map`, and optionally `prefix`, `since` and `until`. */
@@ -42,6 +45,15 @@ export interface Page<T> {
   readonly items: readonly T[];
   /** The field `next` of the question for the following page. */
   readonly next: string | null;
+}
+
+/** It decides which sections the page has. */
+export interface Outline {
+  /** Whether the ledger is embedded. */
+  readonly isFolder: boolean;
+  readonly hasEvents: boolean;
+  /** Only a folder says so. A service lists its users under Governance. */
+  readonly hasUsers: boolean;
 }
 
 export type State = "good" | "warn" | "bad" | "unknown";
@@ -102,11 +114,17 @@ export interface Maps {
   readonly hidden: number;
 }
 
-export interface Entry {
-  readonly key: Key;
+/** A value, as a list shows it. */
+export interface Summary {
   readonly value: Shown;
-  /** Only a JSON object has these. */
-  readonly members?: readonly { readonly name: Shown; readonly value: Shown }[] | undefined;
+  /** Only a JSON object has these. A nested one has a name such as `customer.email`. */
+  readonly members?: readonly { readonly name: Shown; readonly value: Shown }[];
+  /** How many members the list leaves out. */
+  readonly moreMembers?: number;
+}
+
+export interface Entry extends Summary {
+  readonly key: Key;
   readonly txId: string;
   readonly bytes: number;
 }
@@ -115,7 +133,16 @@ export interface Stamp {
   readonly txId: string;
   /** Entries of releases before 0.3.0 have none. */
   readonly time: number | null;
-  readonly caller: Shown | null;
+  readonly caller: Caller | null;
+}
+
+export interface Caller extends Shown {
+  /** Set if only the program has given this name. */
+  readonly isUnchecked?: true;
+}
+
+export interface Event extends Stamp, Summary {
+  readonly key: Key;
 }
 
 export interface Change extends Stamp {
@@ -125,7 +152,7 @@ export interface Change extends Stamp {
 }
 
 export interface Transaction extends Stamp {
-  readonly changes: readonly { readonly key: Key; readonly value: Shown | null }[];
+  readonly changes: readonly ({ readonly key: Key } & (Summary | { readonly value: null }))[];
   /** How many more keys it has changed. */
   readonly more: number;
 }

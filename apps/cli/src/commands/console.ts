@@ -21,7 +21,7 @@ export function addConsole(program: Command, io: Io): void {
   const command = addCommand(program, "console", {
     summary: "show a service in your browser",
     description:
-      "Serve a page on this machine with the health, data, ballots and endpoints of a service. Anyone who has its address acts with your " +
+      "Serve a page on this machine with the events, data and health of a service or a folder. Anyone who has its address acts with your " +
       "credentials. The command runs until you stop it.",
     example: "console --service-cert service.pem --member-key alice.pem",
   })

@@ -4,10 +4,11 @@ import { Field, Text } from "./parts.js";
 
 const EVERY_MS = 10_000;
 
-export function ActingAs() {
+export function ActingAs({ isFolder }: { readonly isFolder: boolean }) {
   const { answer } = useAnswer("identity", EVERY_MS);
   if (answer === undefined) return null;
   const { user, roles, isMember, choices, chosen } = answer;
+  if (isFolder && user === null && choices.length === 0) return null;
   const choose = (name: string) => void ask("identity", { choose: name }).then(() => location.reload());
   return (
     <div class="acting">

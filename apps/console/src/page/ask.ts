@@ -6,7 +6,7 @@ import { secret } from "./route.js";
 const LOST = "The console does not answer. Check that its command still runs.";
 const RETRY_MS = 3_000;
 
-type PagedName = "keys" | "history" | "changes" | "users";
+type PagedName = "keys" | "history" | "changes" | "events" | "users";
 
 /** Both are missing until the first reply. */
 export interface Loaded<T> {

@@ -10,10 +10,11 @@ import { Value } from "./value.js";
 
 /** In development, the application changes while the page is open. */
 const EVERY_MS = 5_000;
+const NEEDS_APP = "The folder does not have the code of its application. Start the console with `--app FILE`.";
 
 const nameOf = ({ method, path }: Endpoint): string => `${method} ${path}`;
 
-export function Endpoints({ name }: { readonly name: string | undefined }) {
+export function Endpoints({ name, isFolder }: { readonly name: string | undefined; readonly isFolder: boolean }) {
   const loaded = useAnswer("endpoints", EVERY_MS);
   const { application = "", endpoints = [] } = loaded.answer ?? {};
   const chosen = endpoints.find((each) => nameOf(each) === name) ?? endpoints[0];
@@ -35,7 +36,11 @@ export function Endpoints({ name }: { readonly name: string | undefined }) {
         <h1>{chosen === undefined ? "Endpoints" : nameOf(chosen)}</h1>
         <Progress of={loaded} />
         {chosen !== undefined && <Trial key={nameOf(chosen)} endpoint={chosen} />}
-        {loaded.answer?.endpoints.length === 0 && <p class="empty">The application has no endpoints.</p>}
+        {loaded.answer?.endpoints.length === 0 && (
+          <p class="empty">
+            <Sentence text={isFolder ? NEEDS_APP : "The application has no endpoints."} />
+          </p>
+        )}
       </div>
     </div>
   );

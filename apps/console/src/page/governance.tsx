@@ -43,9 +43,19 @@ export function Governance() {
               </tr>
             ))}
           </Table>
+          <h2>Users</h2>
           <Users key={answer.ballots.map(({ id }) => id).join()} />
         </>
       )}
+    </div>
+  );
+}
+
+export function FolderUsers() {
+  return (
+    <div class="page">
+      <h1>Users</h1>
+      <Users />
     </div>
   );
 }
@@ -96,7 +106,6 @@ function Users() {
   const users = usePages("users", ALL);
   return (
     <>
-      <h2>Users</h2>
       <Table name="Users" heads={["Id", "Roles", "Proves itself with"]}>
         {users.answer?.map(({ id, roles, credentials }) => (
           <tr key={`${id.form} ${id.text}`}>

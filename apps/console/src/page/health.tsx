@@ -14,7 +14,7 @@ const UNITS = [
 ] as const;
 const CHECKING = { state: "unknown", text: "Checking…", detail: "" } as const;
 
-export function Health({ health }: { readonly health: HealthView | undefined }) {
+export function Health({ health, isFolder }: { readonly health: HealthView | undefined; readonly isFolder: boolean }) {
   return (
     <div class="page">
       <h1>Health</h1>
@@ -34,14 +34,35 @@ export function Health({ health }: { readonly health: HealthView | undefined }) 
         <SafeguardCard title="Backup" name="backup" />
         <SafeguardCard title="Witnesses" name="witnesses" />
       </div>
+      {isFolder ? (
+        <p class="note">
+          The console does not search the folder for damage. <code>sealane ledger verify</code> reads every entry.
+        </p>
+      ) : (
+        <Nodes nodes={health?.nodes ?? []} />
+      )}
+    </div>
+  );
+}
+
+function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
+  return (
+    <>
       <h2>Nodes</h2>
       <Table name="Nodes" heads={["State", "Address", "Id", "Committed", "Holds", "Release", "Up for"]}>
-        {health?.nodes.map((node) => (
+        {nodes.map((node) => (
           <NodeRow key={node.id} node={node} />
         ))}
       </Table>
-      {!health?.nodes.length && <p class="empty">No node has listed the nodes.</p>}
-    </div>
+      {nodes.length === 0 ? (
+        <p class="empty">No node has listed the nodes.</p>
+      ) : (
+        <p class="note">
+          The primary puts writes in order, and the backups copy them. Under Committed, the number after the dot counts
+          the entries that are final.
+        </p>
+      )}
+    </>
   );
 }
 

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import type { Shown, Stamp } from "../views.js";
 import type { Loaded, Paged } from "./ask.js";
+import { Words } from "./words.js";
 
 const FORMS = { hex: "hex", escaped: "JSON string", tuple: "tuple" } as const;
 
@@ -10,8 +11,10 @@ export function Text({ shown }: { readonly shown: Shown }) {
   return (
     <>
       <Form shown={shown} />
-      <bdi>{shown.text}</bdi>
-      {shown.isCut && <span class="muted">…</span>}
+      <bdi>
+        <Words text={shown.text} />
+      </bdi>
+      {shown.isCut && <span class="tag">… shortened</span>}
     </>
   );
 }
@@ -22,7 +25,19 @@ export function Form({ shown: { form } }: { readonly shown: Shown }) {
 
 /** Shows what stands between backticks as code. */
 export function Sentence({ text }: { readonly text: string }) {
-  return <>{text.split("`").map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>))}</>;
+  return (
+    <>
+      {text.split("`").map((part, at) =>
+        at % 2 === 0 ? (
+          part
+        ) : (
+          <code key={at}>
+            <Words text={part} />
+          </code>
+        ),
+      )}
+    </>
+  );
 }
 
 export function Problem({ text }: { readonly text: string | undefined }) {
@@ -44,9 +59,10 @@ export function Progress({ of: { answer, problem } }: { readonly of: Loaded<unkn
 }
 
 /** What follows a list. */
-export function ListEnd({ of, empty }: { readonly of: Paged<unknown>; readonly empty: string }) {
+export function ListEnd(props: { readonly of: Paged<unknown>; readonly empty: string; readonly further?: string }) {
+  const { of, empty, further = "Show more" } = props;
   const { answer, problem, isBusy, more } = of;
-  const next = answer?.length === 0 ? "Search further" : "Show more";
+  const next = answer?.length === 0 ? "Search further" : further;
   return (
     <>
       <Progress of={of} />
@@ -69,18 +85,20 @@ export function Table(props: {
   readonly children: ComponentChildren;
 }) {
   return (
-    <table class={`list ${props.name.toLowerCase()}`} aria-label={props.name}>
-      <thead>
-        <tr>
-          {props.heads.map((head, at) => (
-            <th key={at} scope="col">
-              {head}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>{props.children}</tbody>
-    </table>
+    <div class="table">
+      <table class={`list ${props.name.toLowerCase()}`} aria-label={props.name}>
+        <thead>
+          <tr>
+            {props.heads.map((head, at) => (
+              <th key={at} scope="col">
+                {head}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>{props.children}</tbody>
+      </table>
+    </div>
   );
 }
 
@@ -97,11 +115,19 @@ export function Time({ ms }: { readonly ms: number | null }) {
 
 export function Caller({ caller }: Pick<Stamp, "caller">) {
   return caller === null ? (
-    <i class="muted" title="The service recorded none, or does not show it to you">
+    <i class="muted" title="The ledger recorded none, or does not show it to you">
       no known caller
     </i>
   ) : (
-    <Text shown={caller} />
+    <>
+      <Text shown={caller} />
+      {caller.isUnchecked && (
+        <>
+          {" "}
+          <span class="tag unchecked">unchecked</span>
+        </>
+      )}
+    </>
   );
 }
 

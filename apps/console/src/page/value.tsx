@@ -4,6 +4,7 @@ import type { Shown } from "../views.js";
 import { differences, type Run } from "./differences.js";
 import { indented } from "./json.js";
 import { Form } from "./parts.js";
+import { Words } from "./words.js";
 
 const TAGS = { same: "span", added: "ins", removed: "del", skipped: "i" } as const;
 
@@ -22,7 +23,11 @@ export function Value({ shown, before }: { readonly shown: Shown; readonly befor
       <pre class="mono" tabIndex={0}>
         {runs.map(({ type, text }, at) => {
           const Tag = TAGS[type];
-          return <Tag key={at}>{text}</Tag>;
+          return (
+            <Tag key={at}>
+              <Words text={text} />
+            </Tag>
+          );
         })}
       </pre>
       {(shown.isCut || before?.isCut) && <p class="muted">This is only the beginning of a long value.</p>}

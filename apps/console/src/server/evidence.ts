@@ -6,7 +6,7 @@ import { suiteCrypto } from "@sealane/ledger/receipt";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport, isOwnViewer } from "@sealane/receipt/audit";
 import type { ExportFacts } from "@sealane/verify/parts";
 import { base64, equalBytes, safeText, utf8 } from "@sealane/wire";
-import { userShell } from "@sealane/wire/internal";
+import { callerParts, userShell } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import type { Link } from "./link.js";
 import { explainOldNode, explainRefusal, mapPath } from "./maps.js";
@@ -17,7 +17,7 @@ import type { Question } from "./server.js";
 /** The file waits in memory, here and in the page. The command writes one of any size. */
 const FILE_MIB_MAX = 64;
 const FILE_BYTES_MAX = FILE_MIB_MAX * 1024 * 1024;
-const FIELD_CHARS_MAX = 300;
+const FIELD_CHARS_MAX = 600;
 const OTHER_QUESTION = "a node sent the proof for another map or key. Tell the operators of the service";
 
 export async function proofFile(link: Link, question: Question): Promise<views.Evidence> {
@@ -47,11 +47,14 @@ function shown(
     isWhole: verdict.result === "proven",
     level: verdict.level,
     parts: verdict.parts,
-    fields: verdict.fields.map(({ label, text }) => ({
-      label,
-      text: text.length > FIELD_CHARS_MAX ? `${text.slice(0, FIELD_CHARS_MAX)}…` : text,
-    })),
+    fields: verdict.fields.map(({ label, text }) => ({ label, text: fieldText(label, text) })),
   };
+}
+
+function fieldText(label: string, text: string): string {
+  const { caller, isProgramsWord } = callerParts(text);
+  if (label === "Caller" && isProgramsWord) return `${caller} (unchecked)`;
+  return text.length > FIELD_CHARS_MAX ? `${text.slice(0, FIELD_CHARS_MAX)}… (the file has the rest)` : text;
 }
 
 export async function auditFile(link: Link, question: Question): Promise<views.Evidence> {

@@ -5,6 +5,7 @@ import { ledgerTimeText, type NodeState, parseLedgerTime, parsePastState, parseU
 import { LagWatch } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import { endingCertificate, isCurrentService, NEW_SERVICE_KEY } from "../wording.js";
+import { folderHealthOf } from "./folder-health.js";
 import { bestOf, healthOf } from "./health.js";
 import type { Link } from "./link.js";
 import { asSentence, isRefusal, problemOf } from "./problems.js";
@@ -65,19 +66,21 @@ export class HealthCheck {
         .catch(() => undefined),
     ]);
     link.learn(best.nodes);
-    const health = healthOf({
+    const seen = {
       states,
       isConfirmed: committed !== undefined,
       upgrade,
       past,
       late: past?.late ?? seenLate?.filter(({ id }) => trusted.has(id)),
       stalledMs: this.#stalledMs(best),
-    });
-    this.#nodes = health.nodes;
+    };
     const isCurrent = network === undefined || isCurrentService(link.pem, network);
     const warning = isCurrent ? endingCertificate(link.pem, Date.now()) : NEW_SERVICE_KEY;
-    const more = [warning, ledgerTimeText(time?.aheadMs ?? 0)].filter((text) => text !== undefined);
-    return { ...health, warnings: [...health.warnings, ...more.map(asSentence)] };
+    const more = [warning, ledgerTimeText(time?.aheadMs ?? 0)].filter((text) => text !== undefined).map(asSentence);
+    if (link.isFolder) return folderHealthOf(seen, more);
+    const health = healthOf(seen);
+    this.#nodes = health.nodes;
+    return { ...health, warnings: [...health.warnings, ...more] };
   }
 
   #stalledMs({ lastSeqno, committed }: NodeState): number {
@@ -88,13 +91,14 @@ export class HealthCheck {
 
   #unknown(errors: readonly unknown[]): views.Health {
     const refusal = errors.find(isRefusal);
-    const { explain } = this.#link;
+    const { explain, isFolder } = this.#link;
     const rest = { committed: null, warnings: [] };
     if (refusal !== undefined)
       return { state: "unknown", text: "Health is unknown", detail: problemOf(refusal, explain), nodes: [], ...rest };
     const silent = { state: "unknown", role: "no answer", note: null, committed: null, uptimeMs: null } as const;
     const nodes = this.#nodes.map((node) => ({ ...node, ...silent }));
-    return { state: "bad", text: "No node answers", detail: problemOf(errors[0], explain), nodes, ...rest };
+    const text = isFolder ? "The ledger does not answer" : "No node answers";
+    return { state: "bad", text, detail: problemOf(errors[0], explain), nodes, ...rest };
   }
 }
 

@@ -1,5 +1,6 @@
 import type { NodeState } from "@sealane/wire/api";
 import { expect, test } from "vitest";
+import { folderHealthOf } from "./folder-health.js";
 import { healthOf, type Seen, STALLED_MS } from "./health.js";
 
 const IDS = ["a", "b", "c"];
@@ -73,4 +74,21 @@ test.each([
   const health = healthOf({ states, isConfirmed: true, stalledMs: 0, upgrade: undefined, late });
   expect(health).toMatchObject({ state: expected, detail });
   expect(health.nodes[2]).toMatchObject({ state: "warn", note: expect.stringContaining("70 entries, and gains 5") });
+});
+
+test.each([
+  ["takes writes", "good", {}, {}],
+  ["disk is full", "bad", { disk: "full" }, {}],
+  ["disk is nearly full", "bad", { disk: "low" }, {}],
+  ["cannot read", "bad", {}, { isConfirmed: false }],
+  ["waited for 10 s", "bad", {}, { stalledMs: STALLED_MS }],
+  ["no currency", "bad", {}, { upgrade: { application: { failure: "no currency" } } }],
+  ["snapshot failed: EIO", "warn", { snapshots: { problem: "EIO" } }, {}],
+  ["entries before 20", "warn", {}, { past: { nodes: [{ id: "a", holds: { first: 20 }, answers: true }] } }],
+])("a folder says %j, and names no cluster", (words, expected, own, more) => {
+  const health = folderHealthOf({ states: [state("a", own)], isConfirmed: true, stalledMs: 0, ...more }, []);
+  const said = [health.text, health.detail, ...health.warnings].join(" ");
+  expect(health).toMatchObject({ state: expected, nodes: [] });
+  expect(said).toContain(words);
+  expect(said).not.toMatch(/node|primary|majority/i);
 });

@@ -51,14 +51,17 @@ export function healthOf(seen: Seen): views.Health {
   const listed = best.nodes.filter(({ retiredCommitted }) => retiredCommitted !== true);
   const nodes = listed.map((node) => nodeOf(node, best, seen));
   const voters = nodes.filter((_, at) => listed[at] !== undefined && countsForMajorities(listed[at]));
-  const { current = null, failure = null } = seen.upgrade?.application ?? {};
-  const warnings = failure === null ? [] : [`The migration ${JSON.stringify(current)} has failed: ${failure}`];
   return {
     ...verdictOf(best, voters, seen),
     nodes,
     committed: best.committed,
-    warnings: [...warnings, ...pastWarnings(seen.past, nodes)],
+    warnings: [...migrationWarnings(seen), ...pastWarnings(seen.past, nodes)],
   };
+}
+
+export function migrationWarnings({ upgrade }: Seen): readonly string[] {
+  const { current = null, failure = null } = upgrade?.application ?? {};
+  return failure === null ? [] : [`The migration ${JSON.stringify(current)} has failed: ${failure}`];
 }
 
 function pastWarnings(past: PastState | undefined, nodes: readonly views.Node[]): readonly string[] {

@@ -89,9 +89,13 @@ export class Link {
     return this.#pem;
   }
 
+  get isFolder(): boolean {
+    return this.#options.ledger !== undefined;
+  }
+
   /** The addresses of all nodes that may answer. */
   get urls(): readonly string[] {
-    if (this.#options.ledger !== undefined) return ["embedded"];
+    if (this.isFolder) return ["embedded"];
     return [...new Set([...this.#options.urls, ...this.#learned])].slice(0, URLS_MAX);
   }
 

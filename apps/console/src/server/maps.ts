@@ -1,19 +1,18 @@
 /** Lists maps, their keys and their changes for the page. */
 import type { CallRequest, Client } from "@sealane/client";
-import { columnsOf } from "@sealane/verify/parts";
 import { type CodecForms, codecRecordOf, errorCode } from "@sealane/wire";
-import { callerText, type MapChanges } from "@sealane/wire/api";
+import type { MapChanges } from "@sealane/wire/api";
+import { callerParts } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import type { Link } from "./link.js";
 import { ConsoleError, isRefusal } from "./problems.js";
 import type { Question } from "./server.js";
-import { type Content, shownKey, shownName, shownText, shownValue } from "./shown.js";
+import { type Content, shownCaller, shownKey, shownName, shownValue, summaryOf } from "./shown.js";
 
 const KEYS_PER_PAGE = 50;
 const CHANGES_PER_PAGE = 20;
 /** One transaction can change 262,144 keys. */
 const KEYS_PER_TRANSACTION = 10;
-const CELL_CHARS_MAX = 200;
 const VALUE_CHARS_MAX = 65_536;
 /** If a page of a node is empty but has a next one, the search continues this long. */
 const SEARCH_MS = 2_000;
@@ -63,7 +62,7 @@ export async function listMaps(client: Client, signal: AbortSignal): Promise<vie
 export async function showIdentity(link: Link, { fields, signal }: Question): Promise<views.Identity> {
   if (fields.choose !== undefined) link.chooseUser(fields.choose);
   const { caller } = (await link.client.call("GET /node/maps", { signal }).catch(explainOldNode)) as MapList; // as above
-  const user = caller === undefined ? null : shownName(caller.id);
+  const user = caller === undefined ? null : shownName(callerParts(caller.id).caller);
   return { user, roles: caller?.roles.map(shownName) ?? [], ...link.identity };
 }
 
@@ -72,16 +71,7 @@ export function listKeys(client: Client, question: Question): Promise<views.Page
     const page = await keysPage(client, question, after, KEYS_PER_PAGE);
     const items = page.entries.map(({ key, value, txId, bytes, isCut, codecs }) => {
       const forms = codecRecordOf(codecs);
-      const members = typeof value === "string" && (forms.value ?? "json") === "json" ? columnsOf(value) : undefined;
-      return {
-        key: shownKey(key, forms.key),
-        value: shownValue(value, CELL_CHARS_MAX, isCut, forms.value),
-        members:
-          members &&
-          [...members].map(([name, text]) => ({ name: shownName(name), value: shownText(text, CELL_CHARS_MAX) })),
-        txId,
-        bytes,
-      };
+      return { key: shownKey(key, forms.key), ...summaryOf(value, isCut, forms.value), txId, bytes };
     });
     return { items, next: page.next === null ? null : shownKey(page.next).id };
   });
@@ -132,7 +122,7 @@ export function listChanges(client: Client, question: Question): Promise<views.P
       const all = [...writes, ...removes.map((key) => [key, undefined] as const)];
       const changes = all.slice(0, KEYS_PER_TRANSACTION).map(([key, value]) => ({
         key: shownKey(key, formsOf(stamp, value).key),
-        value: value === undefined ? null : shownValue(value, CELL_CHARS_MAX, false, formsOf(stamp, value).value),
+        ...(value === undefined ? { value: null } : summaryOf(value, false, formsOf(stamp, value).value)),
       }));
       return { ...stampOf(stamp), changes, more: all.length - changes.length };
     });
@@ -189,6 +179,6 @@ function stampOf({ txId, time, caller }: Stamped): views.Stamp {
   return {
     txId,
     time: time === undefined ? null : Date.parse(time),
-    caller: caller === undefined ? null : shownName(callerText(caller)),
+    caller: caller === undefined ? null : shownCaller(callerParts(caller)),
   };
 }

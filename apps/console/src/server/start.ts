@@ -1,11 +1,13 @@
 /** Puts the console together: the link to a service, the answers, and the server of the page. */
 import { csvFile } from "./csv.js";
 import { callEndpoint, listEndpoints } from "./endpoints.js";
+import { listEvents } from "./events.js";
 import { auditFile, keptFile, proofFile } from "./evidence.js";
 import { listUsers, showGovernance } from "./governance.js";
 import { HealthCheck } from "./health-check.js";
 import { Link, type LinkOptions } from "./link.js";
 import { listChanges, listHistory, listKeys, listMaps, showIdentity } from "./maps.js";
+import { watchOutline } from "./outline.js";
 import { problemOf } from "./problems.js";
 import { openSafeguards, type SafeguardOptions } from "./safeguards.js";
 import { type Address, type Handlers, type RunningConsole, serve } from "./server.js";
@@ -23,7 +25,9 @@ export async function startConsole(options: ConsoleOptions): Promise<RunningCons
   const safeguards = await openSafeguards(options);
   const link = await Link.open(options);
   const health = new HealthCheck(link);
+  const outline = watchOutline(link);
   const handlers: Handlers = {
+    outline: ({ signal }) => outline(signal),
     health: () => health.look(),
     backup: () => safeguards.backup(link),
     witnesses: () => safeguards.witnesses(link),
@@ -33,6 +37,7 @@ export async function startConsole(options: ConsoleOptions): Promise<RunningCons
     identity: (question) => showIdentity(link, question),
     history: (question) => listHistory(link.client, question),
     changes: (question) => listChanges(link.client, question),
+    events: (question) => listEvents(link.client, question),
     proof: (question) => proofFile(link, question),
     audit: (question) => auditFile(link, question),
     kept: (question) => keptFile(link, question),

@@ -3,11 +3,13 @@ import { useMemo, useState } from "preact/hooks";
 import { whole } from "../../ui/format.js";
 import type { Key } from "../../views.js";
 import { usePages } from "../ask.js";
-import { Caller, Field, ListEnd, Table, Text, Time } from "../parts.js";
+import { Caller, Field, ListEnd, Table, Time } from "../parts.js";
 import { changeView, view } from "../route.js";
 import { EvidenceView, useEvidence } from "./evidence.js";
 import { Filters, filtersIn, Input, TimeField } from "./filters.js";
 import { KeyButton } from "./keys.js";
+import { TransactionNote, UncheckedNote } from "./notes.js";
+import { ValueSummary } from "./summary.js";
 
 interface Props {
   readonly map: string;
@@ -57,23 +59,25 @@ export function Changes({ map, onOpen, onMove }: Props) {
         </div>
       </Filters>
       <EvidenceView of={refusal === undefined ? audit : { problem: refusal }} />
-      <Table name="Changes" heads={["Time", "Caller", "Keys and values", "Transaction"]}>
+      <UncheckedNote of={changes.answer} />
+      <TransactionNote of={changes.answer} />
+      <Table name="Changes" heads={["Time and caller", "Keys and values", "Transaction"]}>
         {changes.answer?.map(({ txId, time, caller, changes, more }) => (
           <tr key={txId}>
             <td>
-              <Time ms={time} />
+              <p>
+                <Time ms={time} />
+              </p>
+              <p>
+                <Caller caller={caller} />
+              </p>
             </td>
             <td>
-              <Caller caller={caller} />
-            </td>
-            <td>
-              {changes.map(({ key, value }) => (
-                <p key={key.id} class="change">
-                  <KeyButton name={key} onOpen={onOpen} />
-                  <span class="mono cut">
-                    {value === null ? <span class="tag bad">removed</span> : <Text shown={value} />}
-                  </span>
-                </p>
+              {changes.map((change) => (
+                <div key={change.key.id} class="change">
+                  <KeyButton name={change.key} onOpen={onOpen} />
+                  {change.value === null ? <span class="tag bad">removed</span> : <ValueSummary of={change} />}
+                </div>
               ))}
               {more > 0 && <p class="muted">and {whole(more)} more. Search for a key to see them.</p>}
             </td>

@@ -19,11 +19,12 @@ const TABS = [
 /** The service keeps its own tables in these maps. */
 const OF_SERVICE = /^public:(ccf|sealane)\./;
 
-export function Data({ name }: { readonly name: string | undefined }) {
+export function Data({ name, isFolder }: { readonly name: string | undefined; readonly isFolder: boolean }) {
   const loaded = useAnswer("maps", EVERY_MS);
   const { maps = [], hidden = 0 } = loaded.answer ?? {};
   const own = maps.filter((map) => !OF_SERVICE.test(map.name));
   const chosen = name === undefined ? own[0] : maps.find((map) => map.name === name);
+  const advice = isFolder ? "What it writes will show here." : "Try one of its endpoints.";
   const item = (map: Maps["maps"][number]) => (
     <a key={map.name} href={linkTo("data", map.name)} aria-current={map === chosen ? "page" : undefined}>
       <bdi>{map.label}</bdi> <span class="count">{whole(map.size)}</span>
@@ -34,7 +35,7 @@ export function Data({ name }: { readonly name: string | undefined }) {
       <nav class="items" aria-label="Maps">
         <p class="caption">Maps</p>
         {own.map(item)}
-        {own.length < maps.length && (
+        {!isFolder && own.length < maps.length && (
           <details open={name !== undefined && OF_SERVICE.test(name) ? true : undefined}>
             <summary class="caption">Of the service</summary>
             {maps.filter((map) => !own.includes(map)).map(item)}
@@ -47,7 +48,7 @@ export function Data({ name }: { readonly name: string | undefined }) {
         {loaded.answer !== undefined && chosen === undefined && (name !== undefined || hidden === 0) && (
           <p class="empty">
             {name === undefined
-              ? "The application has written nothing yet. Try one of its endpoints."
+              ? `The application has written nothing yet. ${advice}`
               : "You can see no map with this name."}
           </p>
         )}

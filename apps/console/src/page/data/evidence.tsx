@@ -2,6 +2,7 @@
 import type { Answers, Download, Evidence, Fields } from "../../views.js";
 import { type Loaded, useAction } from "../ask.js";
 import { Problem } from "../parts.js";
+import { Words } from "../words.js";
 
 /** The browser has begun to save the file by then. */
 const KEPT_MS = 60_000;
@@ -32,20 +33,24 @@ export function EvidenceView({
                 <div key={label}>
                   <dt>{label}</dt>
                   <dd>
-                    <bdi>{text}</bdi>
+                    <bdi>
+                      <Words text={text} />
+                    </bdi>
                   </dd>
                 </div>
               ))}
             </dl>
             {answer.parts.map(({ isLimit, text }) => (
               <p key={text} class={isLimit ? "limit" : "holds"}>
-                {text}
+                <Words text={text} />
               </p>
             ))}
             {answer.fileName !== undefined && (
               <p class="muted">
                 Anyone with the service certificate can check the download:{" "}
-                <code>sealane verify {answer.fileName}</code>
+                <code>
+                  <Words text={`sealane verify ${answer.fileName}`} />
+                </code>
               </p>
             )}
           </div>

@@ -6,6 +6,7 @@ import { usePages } from "../ask.js";
 import { Caller, ListEnd, Text, Time } from "../parts.js";
 import { Value } from "../value.js";
 import { EvidenceView, useEvidence } from "./evidence.js";
+import { TransactionNote, UncheckedNote } from "./notes.js";
 
 const FORMS = [
   { value: "differences", label: "Differences" },
@@ -17,7 +18,8 @@ interface Props {
   readonly name: Key | undefined;
   /** The map and the key. */
   readonly subject: Fields;
-  readonly onMove: (txId: string) => void;
+  /** Undefined for an event, which never changes. */
+  readonly onMove?: (txId: string) => void;
   readonly onClose: () => void;
 }
 
@@ -38,14 +40,14 @@ export function History({ name, subject, onMove, onClose }: Props) {
       <div class="panel">
         <div class="heading">
           <h2 id="history-title">
-            <span class="caption">History of </span>
+            <span class="caption">{onMove ? "History of " : "Event "}</span>
             <Text shown={name ?? history.answer?.[0]?.key ?? { text: "…", form: "text" }} />
           </h2>
           <button type="button" onClick={close}>
             Close
           </button>
         </div>
-        <Segments label="Show" choices={FORMS} chosen={form} onChoose={setForm} />
+        {onMove && <Segments label="Show" choices={FORMS} chosen={form} onChoose={setForm} />}
         <ol class="timeline">
           {history.answer?.map((change, at, all) => (
             <Step
@@ -53,13 +55,18 @@ export function History({ name, subject, onMove, onClose }: Props) {
               change={change}
               before={(form === "differences" && all[at + 1]?.value) || undefined}
               subject={subject}
-              onMove={() => {
-                close();
-                onMove(change.txId);
-              }}
+              onMove={
+                onMove &&
+                (() => {
+                  close();
+                  onMove(change.txId);
+                })
+              }
             />
           ))}
         </ol>
+        <UncheckedNote of={history.answer} />
+        <TransactionNote of={history.answer} />
         <ListEnd of={history} empty="The ledger has no change of this key." />
       </div>
     </dialog>
@@ -70,7 +77,7 @@ interface StepProps {
   readonly change: Change;
   readonly before: Shown | undefined;
   readonly subject: Fields;
-  readonly onMove: () => void;
+  readonly onMove: (() => void) | undefined;
 }
 
 function Step({ change: { txId, time, caller, value }, before, subject, onMove }: StepProps) {
@@ -84,7 +91,7 @@ function Step({ change: { txId, time, caller, value }, before, subject, onMove }
         <span>
           <Caller caller={caller} />
         </span>
-        <span class="mono muted">{txId}</span>
+        <span class="muted word">Transaction {txId}</span>
       </p>
       {value === null ? (
         <p>
@@ -98,9 +105,11 @@ function Step({ change: { txId, time, caller, value }, before, subject, onMove }
           {proof.isBusy ? "Verifying…" : "Get a proof"}
           <span class="out-of-sight"> of {txId}</span>
         </button>
-        <button type="button" class="quiet" onClick={onMove}>
-          Show the map then<span class="out-of-sight">, at {txId}</span>
-        </button>
+        {onMove && (
+          <button type="button" class="quiet" onClick={onMove}>
+            Show the map then<span class="out-of-sight">, at {txId}</span>
+          </button>
+        )}
       </div>
       <EvidenceView of={proof} />
     </li>

@@ -1,4 +1,5 @@
 /** The keys of a map and their values, now or at a moment in the past. */
+import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Entry, Key, Shown } from "../../views.js";
 import { useAction, usePages } from "../ask.js";
@@ -6,9 +7,12 @@ import { Field, ListEnd, Problem, Table, Text, Time } from "../parts.js";
 import { changeView, view } from "../route.js";
 import { download } from "./evidence.js";
 import { Filters, filtersIn, TimeField } from "./filters.js";
+import { TransactionNote } from "./notes.js";
+import { ValueSummary } from "./summary.js";
 
-/** The history of a key shows all members. */
-const COLUMNS_MAX = 6;
+/** A row of columns has room for about this many characters on a laptop. */
+const ROW_CHARS_MAX = 96;
+const GAP_CHARS = 4;
 
 interface Props {
   readonly map: string;
@@ -35,8 +39,8 @@ export function Keys({ map, indexes, onOpen }: Props) {
     changeView({ at: undefined });
     document.querySelector<HTMLInputElement>("input[name=at]")?.focus();
   };
-  const { columns, hasRest } = columnsIn(keys.answer ?? []);
-  const rest = hasRest ? [columns.length === 0 ? "Value" : "Whole value"] : [];
+  const columns = columnsIn(keys.answer ?? []);
+  const heads = columns === undefined ? ["Key and value"] : ["Key", ...columns.map(memberHead)];
   return (
     <>
       <Filters
@@ -82,21 +86,22 @@ export function Keys({ map, indexes, onOpen }: Props) {
           </button>
         </div>
       )}
-      <Table name="Keys" heads={["Key", ...columns.map(memberHead), ...rest, "Transaction"]}>
+      <TransactionNote of={keys.answer} />
+      <Table name="Keys" heads={[...heads, "Transaction"]}>
         {keys.answer?.map((entry) => (
-          <tr key={entry.key.id} class="opens">
+          <tr key={entry.key.id} class={columns && "opens"}>
             <td>
               <KeyButton name={entry.key} onOpen={onOpen} />
+              {columns === undefined && <ValueSummary of={entry} />}
             </td>
-            {columns.map((name) => {
+            {columns?.map((name) => {
               const cell = entry.members?.find((member) => idOf(member.name) === idOf(name))?.value;
               return (
-                <td key={idOf(name)} class="mono cut member" data-head={name.text}>
+                <td key={idOf(name)} class="mono" data-head={name.text}>
                   {cell && <Text shown={cell} />}
                 </td>
               );
             })}
-            {hasRest && <td class="mono cut">{!fits(entry, columns) && <Text shown={entry.value} />}</td>}
             <td class="mono" data-head="Transaction">
               {entry.txId}
             </td>
@@ -108,22 +113,35 @@ export function Keys({ map, indexes, onOpen }: Props) {
   );
 }
 
-export function KeyButton({ name, onOpen }: { readonly name: Key; readonly onOpen: (key: Key) => void }) {
+export function KeyButton(props: {
+  readonly name: Key;
+  readonly onOpen: (key: Key) => void;
+  readonly children?: ComponentChildren;
+}) {
+  const { name, onOpen, children } = props;
   return (
     <button type="button" class="link" aria-haspopup="dialog" onClick={() => onOpen(name)}>
       <Text shown={name} />
+      {children}
     </button>
   );
 }
 
-function columnsIn(entries: readonly Entry[]): { readonly columns: readonly Shown[]; readonly hasRest: boolean } {
-  const names = new Map(entries.flatMap(({ members = [] }) => members.map(({ name }) => [idOf(name), name] as const)));
-  const columns = [...names.values()].slice(0, COLUMNS_MAX);
-  return { columns, hasRest: columns.length === 0 || entries.some((entry) => !fits(entry, columns)) };
-}
-
-function fits({ members }: Entry, columns: readonly Shown[]): boolean {
-  return members?.every(({ name }) => columns.some((column) => idOf(column) === idOf(name))) === true;
+/** @returns undefined unless all values are objects whose members fit side by side. */
+function columnsIn(entries: readonly Entry[]): readonly Shown[] | undefined {
+  const columns = new Map<string, { readonly name: Shown; readonly chars: number }>();
+  let keyChars = 0;
+  for (const { key, members, moreMembers } of entries) {
+    if (members === undefined || moreMembers) return undefined;
+    keyChars = Math.max(keyChars, key.text.length);
+    for (const { name, value } of members) {
+      const chars = Math.max(columns.get(idOf(name))?.chars ?? name.text.length, value.text.length);
+      columns.set(idOf(name), { name, chars });
+    }
+  }
+  const all = [...columns.values()];
+  const rowChars = all.reduce((sum, { chars }) => sum + GAP_CHARS + chars, keyChars);
+  return rowChars <= ROW_CHARS_MAX ? all.map(({ name }) => name) : undefined;
 }
 
 function idOf({ form, text }: Shown): string {

@@ -1,0 +1,111 @@
+/** The appended events, the newest first. The log and the period also make a report. */
+import { useMemo, useState } from "preact/hooks";
+import { usePages } from "../ask.js";
+import { Caller, Field, ListEnd, Time } from "../parts.js";
+import { changeView, view } from "../route.js";
+import { EvidenceView, useEvidence } from "./evidence.js";
+import { Filters, filtersIn, Input, TimeField } from "./filters.js";
+import { History } from "./history.js";
+import { KeyButton } from "./keys.js";
+import { UncheckedNote } from "./notes.js";
+import { ValueSummary } from "./summary.js";
+
+/** An event is a record of the default application. */
+const MAP = "records";
+
+export function Events() {
+  const { caller, since, until, key } = view.value;
+  const prefix = logOf(view.value.prefix);
+  // Each search asks again, because new events may have come.
+  const [searches, setSearches] = useState(0);
+  const fields = useMemo(() => ({ prefix, caller, since, until }), [prefix, caller, since, until, searches]);
+  const events = usePages("events", fields);
+  const subject = useMemo(() => (key === undefined ? undefined : { map: MAP, key }), [key]);
+  const report = useEvidence("audit");
+  const isFiltered = Object.values(fields).some((field) => field !== undefined);
+  // On a phone, the form would push the events off the first screen.
+  const [isUnfolded, setUnfolded] = useState(false);
+  const search = (form: HTMLFormElement) => {
+    const given = filtersIn(form);
+    const scope = { prefix: logOf(given.prefix), since: given.since, until: given.until };
+    changeView({ ...scope, caller: given.caller });
+    setSearches(searches + 1);
+    setUnfolded(true);
+    return scope;
+  };
+  const saveReport = (form: HTMLFormElement | null) => {
+    if (form?.reportValidity()) report.save({ ...search(form), map: MAP });
+  };
+  return (
+    <div class="page">
+      <div class="title">
+        <h1>Events</h1>
+        <p class="muted">Newest first</p>
+        {!isFiltered && (
+          <button type="button" class="unfold" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+            Filter or report
+          </button>
+        )}
+      </div>
+      <div class={isUnfolded || isFiltered ? undefined : "folded"}>
+        <Filters label="Log (key prefix)" onApply={(_, form) => search(form)}>
+          <Field label="Caller">
+            <Input name="caller" type="search" shown={caller} />
+          </Field>
+          <TimeField label="From" name="since" />
+          <TimeField label="Before" name="until" />
+          <div class="bar">
+            <button type="submit">Search</button>
+            <button
+              type="button"
+              class="primary"
+              aria-disabled={report.isBusy}
+              onClick={(event) => saveReport(event.currentTarget.form)}
+            >
+              {report.isBusy ? "Verifying…" : "Get a report of all callers"}
+            </button>
+          </div>
+        </Filters>
+      </div>
+      {caller !== undefined && (
+        <p class="notice">
+          The caller filters only this list. A report shows an auditor that nothing is missing, so it has all callers of
+          the log and the period.
+        </p>
+      )}
+      <EvidenceView of={report} />
+      <UncheckedNote of={events.answer} />
+      <ol class="events" aria-label="Events">
+        {events.answer?.map((event) => (
+          <li key={event.key.id}>
+            <div class="about">
+              <p>
+                <strong>
+                  <Time ms={event.time} />
+                </strong>
+              </p>
+              <p class="who">
+                <Caller caller={event.caller} />
+              </p>
+              <p class="key">
+                <KeyButton name={event.key} onOpen={({ id }) => changeView({ key: id })}>
+                  <span class="word"> · Proof</span>
+                </KeyButton>
+              </p>
+            </div>
+            <div>
+              <ValueSummary of={event} />
+            </div>
+          </li>
+        ))}
+      </ol>
+      <ListEnd of={events} empty="No event fits." further="Show older events" />
+      {subject && <History name={undefined} subject={subject} onClose={() => changeView({ key: undefined })} />}
+    </div>
+  );
+}
+
+/** People may leave out the slash. Without it, the report of `shop-1` would also have `shop-10`. */
+function logOf(typed: string | undefined): string | undefined {
+  return typed ? typed.replace(/\/?$/, "/") : undefined;
+}
