@@ -12,12 +12,14 @@ import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
 import { createServiceIdentity, pemEncode } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
+import { open } from "@sealane/embedded";
 import { chromiumLaunch } from "@sealane/tidy/chromium";
 import type { AxeResults } from "axe-core";
 import { chromium, type Locator, type Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
+import { startAuthority } from "../../../packages/embedded/test/authority.js";
 import { finished, launch } from "./command.js";
-import { askConsole, consoleOf } from "./console.js";
+import { askConsole, consoleOf, serveConsole } from "./console.js";
 import { command } from "./fake-io.js";
 import { LISTEN } from "./listen.js";
 import { newDirectory, ok, run, threeNodes } from "./service.js";
@@ -132,7 +134,7 @@ test("the console shows three nodes and their data, and outlives any of them", a
     for (const width of [390, 1_440]) {
       await page.setViewportSize({ width, height: 900 });
       const overflow =
-        "Math.max(...[document.documentElement, ...document.querySelectorAll('dialog')].map((box) => box.scrollWidth - box.clientWidth))";
+        "Math.max(...[document.documentElement, ...document.querySelectorAll('dialog, .table')].map((box) => box.scrollWidth - box.clientWidth))";
       expect(await page.evaluate(overflow), `${name} fits into ${width} pixels`).toBe(0);
       for (const colorScheme of ["dark", "light"] as const) {
         await page.emulateMedia({ colorScheme });
@@ -155,7 +157,7 @@ test("the console shows three nodes and their data, and outlives any of them", a
   expect(page.url()).not.toContain("secret");
   await page.reload();
   await page.evaluate(`${axe}; undefined`);
-  await see("A quorum has signed this service's history");
+  await see("Enough witnesses have signed this ledger's history");
   await page.locator("[aria-label=Backup][data-state=good]").waitFor();
   await see("3 of 3 nodes are up");
   await look("health");
@@ -299,6 +301,27 @@ test("another site in the browser can neither use nor frame the console", async 
   expect((await askConsole(url, "call", JSON.parse(body))).answer?.isSuccess).toBe(true);
 });
 
+test("a service gets the section Events with its first event", async () => {
+  const at = await newDirectory();
+  const node = await run(at("node"), "start", ...LISTEN);
+  const { url } = await startConsole(...node.service);
+  const browser = await chromium.launch(browserFlags);
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  page.setDefaultTimeout(WAIT_MS);
+  await page.goto(url);
+  await page.getByRole("heading", { name: "Nodes" }).waitFor();
+  expect(await page.getByRole("link").allTextContents()).toEqual(["Health", "Data", "Governance", "Endpoints"]);
+  await node.client.append(VEGA);
+  await press(page, page.getByRole("link", { name: "Events" }));
+  await page.getByText("Rotterdam").waitFor();
+  await page.setViewportSize({ width: 390, height: 900 });
+  expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
+  await press(page, page.getByRole("button", { name: "Filter or report" }));
+  await press(page, page.getByRole("button", { name: "Get a report" }));
+  await page.getByText("The period is complete: 1 change").waitFor();
+});
+
 test("a late or missing backup and the files of another service do not count as healthy", async () => {
   const at = await newDirectory();
   const [own, other] = await Promise.all([run(at("own"), "start", ...LISTEN), run(at("other"), "start", ...LISTEN)]);
@@ -356,6 +379,25 @@ test("a member's console outlives a new service key, and a certificate lets a us
   await expect
     .poll(async () => (await askConsole(asEve, "proof", subject)).answer?.isWhole, { interval: 500 })
     .toBe(true);
+});
+
+test("a folder's report has its time stamps, and a client without `report` gets a file too", async () => {
+  const at = await newDirectory();
+  const authority = await startAuthority(at("tsa"));
+  const writer = await open(at("ledger"), { checkpoints: { timestamp: authority.url } });
+  await writer.append(VEGA);
+  await writer.close();
+  async function check(name: string, lacks: object, ...flags: string[]) {
+    const url = await serveConsole(Object.assign(await open(at("ledger")), lacks));
+    await writeFile(at(name), (await askConsole(url, "audit", { map: "records" })).answer?.content ?? "");
+    return (await ok("verify", at(name), "--service-cert", at("ledger/service.pem"), ...flags)).join("\n");
+  }
+  const [stamped, plain] = await Promise.all([
+    check("stamped.html", {}, "--timestamp-ca", at("tsa/root.pem")),
+    check("plain.html", { report: undefined, events: undefined }),
+  ]);
+  expect(stamped).toMatch(/1 change.*time-stamped/);
+  expect(plain).toContain("The period is complete: 1 change");
 });
 
 /** Moves the focus there with the Tab key. */

@@ -1,6 +1,17 @@
 /** Starts a console, and asks it as its page does. */
 import type { ChildProcess } from "node:child_process";
-import type { views } from "@sealane/console";
+import type { RecordsClient } from "@sealane/client";
+import { startConsole, type views } from "@sealane/console";
+import type { Embedded } from "@sealane/embedded";
+import { onTestFinished } from "vitest";
+
+/** The end of the test closes the ledger too. @returns the address. */
+export async function serveConsole(ledger: Embedded<RecordsClient>): Promise<string> {
+  const { serviceCertificate } = ledger;
+  const { url, stop } = await startConsole({ urls: [], ledger, credentials: () => ({ serviceCertificate }) });
+  onTestFinished(() => stop().then(() => ledger.close()));
+  return url;
+}
 
 /** Waits for the address that the process prints. */
 export function consoleOf(child: ChildProcess): Promise<string> {

@@ -20,5 +20,7 @@ test("the console shows the health and endpoints of 0.2.0, and says that data ne
   expect(await ask("governance")).toMatchObject({ answer: { ballots: [], members: [{ hasShare: true }] } });
   const put = { endpoint: "PUT /records/{key}", "path.key": "k", body: '{"value":1}' };
   expect(await ask("call", put)).toMatchObject({ answer: { isSuccess: true } });
+  expect(await ask("outline")).toMatchObject({ answer: { isFolder: false, hasEvents: false } });
+  expect(await ask("events")).toEqual({ problem: expect.stringContaining("0.5.0 or later") });
   expect(await ask("maps")).toEqual({ problem: expect.stringContaining("Upgrade all nodes") });
 });
