@@ -134,7 +134,7 @@ test("a folder opens on its newest events, which stay whole on a phone and on a 
 
   await page.getByLabel("Caller").fill("ada");
   await page.keyboard.press("Enter");
-  await expect.poll(() => texts(".who")).toEqual(Array(6).fill("ada unchecked"));
+  await expect.poll(() => texts(".who")).toEqual(Array(6).fill("ada unverified"));
   await page.getByLabel("Log").fill("acme");
   await page.getByLabel("Before").fill("2025-12-01T00:00");
   await Promise.all([page.waitForEvent("download"), click("Get a report of all callers")]);

@@ -138,7 +138,7 @@ export interface Stamp {
 
 export interface Caller extends Shown {
   /** Set if only the program has given this name. */
-  readonly isUnchecked?: true;
+  readonly isUnverified?: true;
 }
 
 export interface Event extends Stamp, Summary {

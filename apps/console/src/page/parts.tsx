@@ -121,10 +121,10 @@ export function Caller({ caller }: Pick<Stamp, "caller">) {
   ) : (
     <>
       <Text shown={caller} />
-      {caller.isUnchecked && (
+      {caller.isUnverified && (
         <>
           {" "}
-          <span class="tag unchecked">unchecked</span>
+          <span class="tag unverified">unverified</span>
         </>
       )}
     </>

@@ -53,7 +53,7 @@ function shown(
 
 function fieldText(label: string, text: string): string {
   const { caller, isProgramsWord } = callerParts(text);
-  if (label === "Caller" && isProgramsWord) return `${caller} (unchecked)`;
+  if (label === "Caller" && isProgramsWord) return `${caller} (unverified)`;
   return text.length > FIELD_CHARS_MAX ? `${text.slice(0, FIELD_CHARS_MAX)}… (the file has the rest)` : text;
 }
 

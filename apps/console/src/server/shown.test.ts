@@ -39,11 +39,11 @@ test("a summary says what it leaves out", () => {
   expect(members.slice(0, 2).map(({ value }) => value.isCut)).toEqual([false, true]);
 });
 
-test("only a name that the program gave is unchecked", () => {
+test("only a name that the program gave is unverified", () => {
   expect(shownCaller({ caller: "ada" })).toEqual({ text: "ada", form: "text" });
   expect(shownCaller({ caller: "ada", isProgramsWord: true })).toEqual({
     text: "ada",
     form: "text",
-    isUnchecked: true,
+    isUnverified: true,
   });
 });

@@ -35,7 +35,7 @@ export function shownCaller(who: {
   readonly caller: string;
   readonly isProgramsWord?: true | undefined;
 }): views.Caller {
-  return { ...shownName(callerText(who.caller)), ...(who.isProgramsWord && { isUnchecked: true }) };
+  return { ...shownName(callerText(who.caller)), ...(who.isProgramsWord && { isUnverified: true }) };
 }
 
 export function summaryOf(content: Content, wasCut = false, form?: CodecForm): views.Summary {

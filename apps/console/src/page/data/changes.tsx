@@ -8,7 +8,7 @@ import { changeView, view } from "../route.js";
 import { EvidenceView, useEvidence } from "./evidence.js";
 import { Filters, filtersIn, Input, TimeField } from "./filters.js";
 import { KeyButton } from "./keys.js";
-import { TransactionNote, UncheckedNote } from "./notes.js";
+import { TransactionNote, UnverifiedNote } from "./notes.js";
 import { ValueSummary } from "./summary.js";
 
 interface Props {
@@ -59,7 +59,7 @@ export function Changes({ map, onOpen, onMove }: Props) {
         </div>
       </Filters>
       <EvidenceView of={refusal === undefined ? audit : { problem: refusal }} />
-      <UncheckedNote of={changes.answer} />
+      <UnverifiedNote of={changes.answer} />
       <TransactionNote of={changes.answer} />
       <Table name="Changes" heads={["Time and caller", "Keys and values", "Transaction"]}>
         {changes.answer?.map(({ txId, time, caller, changes, more }) => (

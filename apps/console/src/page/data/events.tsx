@@ -7,7 +7,7 @@ import { EvidenceView, useEvidence } from "./evidence.js";
 import { Filters, filtersIn, Input, TimeField } from "./filters.js";
 import { History } from "./history.js";
 import { KeyButton } from "./keys.js";
-import { UncheckedNote } from "./notes.js";
+import { UnverifiedNote } from "./notes.js";
 import { ValueSummary } from "./summary.js";
 
 /** An event is a record of the default application. */
@@ -74,7 +74,7 @@ export function Events() {
         </p>
       )}
       <EvidenceView of={report} />
-      <UncheckedNote of={events.answer} />
+      <UnverifiedNote of={events.answer} />
       <ol class="events" aria-label="Events">
         {events.answer?.map((event) => (
           <li key={event.key.id}>

@@ -6,7 +6,7 @@ import { usePages } from "../ask.js";
 import { Caller, ListEnd, Text, Time } from "../parts.js";
 import { Value } from "../value.js";
 import { EvidenceView, useEvidence } from "./evidence.js";
-import { TransactionNote, UncheckedNote } from "./notes.js";
+import { TransactionNote, UnverifiedNote } from "./notes.js";
 
 const FORMS = [
   { value: "differences", label: "Differences" },
@@ -65,7 +65,7 @@ export function History({ name, subject, onMove, onClose }: Props) {
             />
           ))}
         </ol>
-        <UncheckedNote of={history.answer} />
+        <UnverifiedNote of={history.answer} />
         <TransactionNote of={history.answer} />
         <ListEnd of={history} empty="The ledger has no change of this key." />
       </div>

@@ -1,11 +1,11 @@
 /** Explains the words of a list, once for all its rows. */
 import type { Stamp } from "../../views.js";
 
-export function UncheckedNote({ of }: { readonly of: readonly Stamp[] | undefined }) {
-  if (!of?.some(({ caller }) => caller?.isUnchecked)) return null;
+export function UnverifiedNote({ of }: { readonly of: readonly Stamp[] | undefined }) {
+  if (!of?.some(({ caller }) => caller?.isUnverified)) return null;
   return (
     <p class="note">
-      A caller is <span class="tag unchecked">unchecked</span> if the program gave the name, and the ledger saw no key
+      A caller is <span class="tag unverified">unverified</span> if the program gave the name, and the ledger saw no key
       or token of that person.
     </p>
   );
