@@ -81,6 +81,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const audit = await read<Report>("audit");
   const embedded = await read<Report>("embedded");
   const large = await read<Report>("large");
+  const log = await read<Report>("log");
   const cache = await read<Report>("cache");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
@@ -89,6 +90,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
     ["embedded", [embedded.conditions, ...verdictTable(verdictsOf(embedded))]],
     ["large", [large.conditions, ...verdictTable(verdictsOf(large))]],
+    ["log", [log.conditions, ...verdictTable(verdictsOf(log))]],
     ["cache", [cache.conditions, ...verdictTable(verdictsOf(cache))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
