@@ -1,9 +1,10 @@
 /** The commands on the folder of an embedded ledger. */
 
 import { spawnSync } from "node:child_process";
-import { readFile, rm } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { open } from "@sealane/embedded";
+import { openLogSource } from "@sealane/operate/store";
 import { program } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { startAuthority } from "../../../packages/embedded/test/authority.js";
@@ -39,6 +40,34 @@ test("`events` finds a caller's events in a period, and prints their text as tex
   expect(await events(0, "--caller grace")).toContain("no such event");
   expect(await events(1, "--prefix acme")).toContain("must end with a slash");
   expect(await events(2, "--from 2025-12-01 --to 2025-11-01")).toContain("before --to");
+});
+
+test("after a restore that has lost an event, the old log still stamps an earlier report", async () => {
+  const at = await newDirectory();
+  const authority = await startAuthority(at("tsa"));
+  async function append(value) {
+    const ledger = await open(at("ledger"), { checkpoints: { timestamp: authority.url } });
+    await ledger.append(value);
+    await ledger.close();
+  }
+  await append("first");
+  const to = new Date();
+  await append("kept");
+  await run(0, "backup", at("backup"), "--data-dir", at("ledger"));
+  await append("lost");
+  const key = at("ledger/member0.encryption.private.pem");
+  await run(0, "ledger", "recover-secrets", at("backup"), "--encryption-key", key, "--out", at("secrets"));
+  const given = ["--secrets", at("secrets"), "--service-cert", at("ledger/service.pem")];
+  await run(0, "restore", at("backup"), "--embedded", "--data-dir", at("new"), ...given);
+
+  const restored = await open(at("new"));
+  onTestFinished(() => restored.close());
+  expect((await restored.append("new")).key).toBe("0000000003");
+  const checkpoints = { log: await openLogSource(at("ledger/log")) };
+  await writeFile(at("report.html"), await restored.report({ to, checkpoints }));
+  const trust = ["--service-cert", at("new/service.pem"), "--timestamp-ca", authority.rootFile];
+  expect(await run(0, "verify", at("report.html"), ...trust)).toMatch(/complete: 1 change.*time-stamped/);
+  await expect(restored.report({ checkpoints, onPage() {} })).rejects.toThrow("After a restore, begin a new log");
 });
 
 test("commands use a folder with and without its program, and after a restore", { timeout: 120_000 }, async () => {

@@ -63,6 +63,7 @@ describe.runIf(process.platform === "linux")("on a full disk", () => {
     const { service, trust, dataDir } = node;
     const member = [...service, "--member-key", join(dataDir, "member0.private.pem")];
     const { txId } = await node.client.put("ship", 1);
+    await node.client.append(1);
     await writeFile(at("records.jsonl"), "1\n2\n");
     await writeFile(at("node.yaml"), "data-dir: somewhere\n");
     await node.save(at("receipt.json"), txId);
@@ -86,6 +87,7 @@ describe.runIf(process.platform === "linux")("on a full disk", () => {
       put: ["other", "2", ...service],
       get: ["ship", ...service],
       list: service,
+      events: service,
       delete: ["other", ...service],
       append: [at("records.jsonl"), ...service],
       call: ["GET", "/records/ship", ...service],

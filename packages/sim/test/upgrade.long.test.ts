@@ -37,7 +37,7 @@ const runs = ({ config }: SimulatedNode) => config.release?.formats;
 describe("new formats", () => {
   it("are used when all nodes have known them for long enough, and then nobody can go back", () => {
     const cluster = service({ before: PREVIOUS });
-    for (const place of [0, 1, 2]) if (runs(cluster.places[place] as SimulatedNode) === 3) change(cluster, place);
+    for (const place of [0, 1, 2]) if (runs(cluster.places[place] as SimulatedNode) === 4) change(cluster, place);
     change(cluster, 1);
     change(cluster, 2);
     cluster.run(4 * upgradeAfterMs);
@@ -46,14 +46,14 @@ describe("new formats", () => {
       next: { formats: 4, waitsFor: [cluster.places[0]?.id] },
     });
     change(cluster, 2); // back
-    expect(cluster.places.map(runs)).toEqual([1, 3, 1]);
+    expect(cluster.places.map(runs)).toEqual([1, 4, 1]);
     change(cluster, 0);
     change(cluster, 2);
     cluster.run(upgradeAfterMs / 2);
     expect(cluster.primary?.upgrade?.formats).toBe(1);
-    cluster.until(() => cluster.places.every((node) => node.upgrade?.formats === 3));
+    cluster.until(() => cluster.places.every((node) => node.upgrade?.formats === 4));
     change(cluster, 1);
-    expect(cluster.places.map(runs)).toEqual([3, 3, 3]);
+    expect(cluster.places.map(runs)).toEqual([4, 4, 4]);
   });
 
   it("wait for a node that goes back at the last moment", () => {

@@ -29,10 +29,27 @@ async function openWhole(folder: string, report: Report, options: OpenOptions): 
   return ledger;
 }
 
+/** One sentence no longer names the primary, and a report has one more limit before its level. */
+function inTodaysWords(verdict) {
+  const text = JSON.stringify(verdict).replace(
+    /commits to (\w+ change, its caller and its time) by the primary's/g,
+    "proves $1 by the operators'",
+  );
+  const limit = {
+    isLimit: true,
+    text: "The program that wrote to the ledger has named callers. Nothing has checked those names.",
+  };
+  const isReport = verdict.args.includes("export.html");
+  return JSON.parse(text, (name, value) => (name === "parts" && isReport ? value.toSpliced(-1, 0, limit) : value));
+}
+
 describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (release) => {
   test("gets the same exit code and facts for each file", async () => {
     const { dir, report } = await dataOf(release);
-    await expectVerdicts(join(dir, "embedded"), report.embedded?.verdicts);
+    await expectVerdicts(
+      join(dir, "embedded"),
+      report.embedded?.verdicts.map(release === "0.4.0" ? inTodaysWords : (same) => same),
+    );
   });
 
   test("opens whole, keeps its time stamps, and gets new ones", async () => {
