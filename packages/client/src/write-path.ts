@@ -72,7 +72,7 @@ export class WritePath {
     const deadline = this.#withHeaders(given);
     const before = this.#line;
     const due = new Chance<true>(deadline);
-    const waited = this.#exchange.waits.add(due);
+    const waited = this.#waitFor(due);
     void Promise.allSettled([write, before]).then(() => due.resolve(true));
     const begun = waited.then(async (isInTime) => {
       if (isInTime) return { answer: this.#send(await write, deadline) };
@@ -85,6 +85,17 @@ export class WritePath {
     });
     this.#line = line;
     return (await begun).answer;
+  }
+
+  /** The write counts among the open calls meanwhile, so that the line has a bound. */
+  async #waitFor(due: Chance<true>): Promise<true | undefined> {
+    const { calls, waits } = this.#exchange;
+    calls.enter(0);
+    try {
+      return await waits.add(due);
+    } finally {
+      calls.leave(0);
+    }
   }
 
   /** The option `headers` may depend on who calls. So it runs now for a write that leaves later. */
