@@ -4,6 +4,7 @@ import { servicePem } from "../../ledger/test/fixture.js";
 import { StampedLedger } from "../../ledger/test/stamped.js";
 import { csvOf } from "../src/page/audit/csv.js";
 import { decide } from "../src/page/audit/decide.js";
+import { search } from "../src/page/audit/rows.js";
 import { periodText } from "../src/page/audit/time.js";
 import { APRIL, fileOf, MARCH } from "./exports.js";
 
@@ -47,6 +48,21 @@ test("nested members get paths that no name can imitate, and no number is rounde
     ["f", '"{\\"g\\":1}"'],
     ["h", "{}"],
   ]);
+});
+
+test("each of twelve fields has its column in the CSV, and the page shows them as a block", async () => {
+  const value = { ...Object.fromEntries([..."abcdefghijk"].map((name) => [name, 1])), total: 112504.5 };
+  const { table } = await reportOf([{ a: JSON.stringify(value) }]);
+  const [, heads, cells] = csvOf(table).map((line) => line.replaceAll('"', "").split(","));
+  expect(cells[heads.indexOf("value.total")]).toBe("112504.5");
+  expect(table.fieldsOf(table.rows[0])).toHaveLength(12);
+});
+
+test("the search finds what the page shows, in either form of an accent", async () => {
+  const value = { city: "İstanbul", lines: [{ item: "Café".normalize("NFD") }] };
+  const { table } = await reportOf([{ a: JSON.stringify(value), b: '{"city":"Kiel"}' }]);
+  for (const query of ["Café", "istanbul", "lines #1 › item", "lines"])
+    expect(search(table.rows, query, table.labels), query).toEqual([table.rows[0]]);
 });
 
 test("a period names its last day only if it has all of that day", () => {

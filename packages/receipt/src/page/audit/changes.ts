@@ -11,6 +11,8 @@ const EMPTY: Line = { mark: "empty", text: "" };
 const FIRST_LABELS = ["Time (UTC)", "Caller", "Key"];
 /** A longer name is no heading for a column. */
 const HEADING_CHARS_MAX = 40;
+/** A spreadsheet has more room than a page. Each row has a cell for each of these members. */
+const CSV_COLUMNS_MAX = 64;
 
 interface Change {
   readonly before: Row;
@@ -37,9 +39,9 @@ export class ChangeRows {
     const isJson = typeof line === "string" && (codecs?.value ?? "json") === "json";
     const members = isJson ? columnsOf(line) : undefined;
     for (const [name, text] of members ?? []) {
-      if (this.#members.size < COLUMNS_MAX) this.#members.add(name);
+      if (this.#members.size < CSV_COLUMNS_MAX) this.#members.add(name);
       else if (!this.#members.has(name)) this.#needsRest = true;
-      this.#isWide ||= !this.#members.has(name) || name.length > HEADING_CHARS_MAX || /^\[?\{"/.test(text);
+      this.#isWide ||= this.#members.size > COLUMNS_MAX || name.length > HEADING_CHARS_MAX || /^\[?\{"/.test(text);
     }
     this.#needsRest ||= members === undefined;
     this.#hasUsers ||= user !== undefined;

@@ -54,11 +54,25 @@ export function logRowOf(row: AuditRow): Row {
 }
 
 /** The rows that contain every word of the query, in upper or lower case. */
-export function search(rows: readonly Row[], query: string): readonly Row[] {
-  const words = (query.match(/\S+/g) ?? []).map((word) => new RegExp(word.replace(/[$(-+.?[-^{-}]/g, "\\$&"), "iu"));
+export function search(rows: readonly Row[], query: string, labels: readonly Label[] = []): readonly Row[] {
+  const names = labels.map((label) => (typeof label === "string" ? "" : label.text));
+  // The page shows the name of a nested member as `lines #2 › price`, but its cell has JSON.
+  const typed = withoutAccents(query.replace(/( #\d+)? › /g, " "));
+  const words = (typed.match(/\S+/g) ?? []).map((word) => new RegExp(word.replace(/[$(-+.?[-^{-}]/g, "\\$&"), "iu"));
   const has = (cell: Cell, word: RegExp) =>
-    [cell].flat().some((line) => word.test(typeof line === "string" ? line : `${line.mark} ${line.text}`));
-  return rows.filter((row) => words.every((word) => row.some((cell) => has(cell, word))));
+    [cell]
+      .flat()
+      .some((line) => word.test(withoutAccents(typeof line === "string" ? line : `${line.mark} ${line.text}`)));
+  return rows.filter((row) =>
+    words.every((word) =>
+      row.some((cell, column) => has(cell, word) || (cell !== "" && has(names[column] ?? "", word))),
+    ),
+  );
+}
+
+/** Unicode has two forms of `é`, and a reader cannot see which one a value has. */
+function withoutAccents(text: string): string {
+  return text.normalize("NFD").replace(/[\u0300-\u036f]/g, "");
 }
 
 /** The time is the database's word. The last cell has the ledger's. */

@@ -81,7 +81,9 @@ function chooseLayout(): void {
 }
 
 function filter(): void {
-  found = search(table.rows, query.value);
+  found = search(table.rows, query.value, table.labels);
+  find("#csv", HTMLElement).textContent =
+    found.length < table.rows.length ? "Download CSV of all rows" : "Download CSV";
   turnTo(0);
 }
 
