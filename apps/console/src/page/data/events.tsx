@@ -22,6 +22,8 @@ export function Events() {
   const events = usePages("events", fields);
   const subject = useMemo(() => (key === undefined ? undefined : { map: MAP, key }), [key]);
   const report = useEvidence("audit");
+  // A verdict must not stand above the events of a later search.
+  const [reported, setReported] = useState(0);
   const isFiltered = Object.values(fields).some((field) => field !== undefined);
   // On a phone, the form would push the events off the first screen.
   const [isUnfolded, setUnfolded] = useState(false);
@@ -34,7 +36,9 @@ export function Events() {
     return scope;
   };
   const saveReport = (form: HTMLFormElement | null) => {
-    if (form?.reportValidity()) report.save({ ...search(form), map: MAP });
+    if (!form?.reportValidity()) return;
+    report.save({ ...search(form), map: MAP });
+    setReported(searches + 1);
   };
   return (
     <div class="page">
@@ -73,7 +77,7 @@ export function Events() {
           the log and the period.
         </p>
       )}
-      <EvidenceView of={report} />
+      <EvidenceView of={reported === searches || report.problem !== undefined ? report : {}} />
       <UnverifiedNote of={events.answer} />
       <ol class="events" aria-label="Events">
         {events.answer?.map((event) => (
