@@ -79,7 +79,8 @@ function describeOperate({ message, option }: Facts): string {
 /** Messages for the errors of a service. With each of these errors, nothing was written. */
 const SERVICE_REASONS: Readonly<Record<string, string>> = {
   "no-quorum": "the service has no quorum, because too few of its nodes are connected. `sealane status` shows them",
-  "no-primary": "the service has no primary right now. Try again in a few seconds",
+  "no-primary":
+    "the service has no primary right now. Try again in a few seconds. If this lasts, check the --app of each node",
   overloaded: "the service is overloaded. Try again later",
   lost: "the write was lost when another node became the primary. Run the command again",
   stopping: "the node is stopping. Use another one with --url",
