@@ -1,7 +1,7 @@
 /** Turns the value of a record into JSON, after the option `schema` has checked it. */
 import { fieldsOf, safeText } from "@sealane/wire";
 import type { Schema } from "@sealane/wire/api";
-import { fieldName, issueText, type SchemaResult } from "@sealane/wire/internal";
+import { fieldName, isDate, issueText, type SchemaResult } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
 import { jsonText } from "./requests.js";
 
@@ -16,7 +16,11 @@ export function valueWriter(schema: Schema | undefined): ValueWriter {
   if (schema === undefined) return jsonText;
   if (typeof schema?.["~standard"]?.validate !== "function")
     throw malformed('"schema" must be a Standard Schema, such as one of Zod, Valibot or ArkType');
-  return (value, what) => when(schema["~standard"].validate(value), (result) => checkedText(value, result, what));
+  return (given, what) => {
+    // The caller may fill its object again before an asynchronous schema has answered.
+    const value = copyOf(given, new Map());
+    return when(schema["~standard"].validate(value), (result) => checkedText(value, result, what));
+  };
 }
 
 export function when<T, R>(value: Soon<T>, use: (value: T) => R): Soon<R> {
@@ -26,6 +30,20 @@ export function when<T, R>(value: Soon<T>, use: (value: T) => R): Soon<R> {
 /** Jest gives a test its own classes, so `instanceof` could fail. */
 export function isPromise<T>(value: Soon<T>): value is Promise<T> {
   return typeof value === "object" && typeof fieldsOf(value).then === "function";
+}
+
+/** Copies dates, lists and plain objects. `structuredClone` would take a `Decimal` apart. */
+function copyOf(value: unknown, copies: Map<object, object>): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  const prototype: object | null = Object.getPrototypeOf(value);
+  if (prototype === Date.prototype && isDate(value)) return new Date(value);
+  if (!Array.isArray(value) && prototype !== null && Object.getPrototypeOf(prototype) !== null) return value;
+  const known = copies.get(value);
+  if (known !== undefined) return known;
+  const copy = Array.isArray(value) ? value.slice() : { ...value };
+  copies.set(value, copy);
+  for (const [name, member] of Object.entries(copy)) Reflect.set(copy, name, copyOf(member, copies));
+  return copy;
 }
 
 function checkedText(given: unknown, result: SchemaResult<unknown>, what: string): string {

@@ -39,6 +39,17 @@ test("Yup checks too, although it answers later", async () => {
   expect((await ledger.append({ total: 1 })).key).toBe("0000000001");
 });
 
+test("a value is stored as it was at its call, although the schema answers later", async () => {
+  const ledger = await temporary({ schema: z.any().refine(async () => true) });
+  const line = { total: 1 };
+  const event = { at: new Date(0), lines: [line] };
+  const appended = ledger.append(event);
+  line.total = 2;
+  event.at.setTime(1);
+  expect((await ledger.get((await appended).key)).value).toEqual({ at: new Date(0).toJSON(), lines: [{ total: 1 }] });
+  await expect(ledger.append(Object.assign(line, { event }))).rejects.toMatchObject({ code: "malformed" });
+});
+
 test("writes keep their order behind a slow schema, and `close` waits for them", async () => {
   const answers: (() => void)[] = [];
   const validate = (value: unknown) =>
