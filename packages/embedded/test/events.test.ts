@@ -78,11 +78,15 @@ test("gathered appends share an entry, and a refused one leaves no gap", async (
 test("the report of a log needs its slash, so that it shows no other customer", async () => {
   let now = START;
   const ledger = await temporary({ clock: () => now });
-  for (const prefix of ["shop-1/", "shop-10/"]) await ledger.append(1, { prefix });
+  for (const prefix of ["shop-1/", "shop-10/", "shop-20/"]) await ledger.append(1, { prefix });
+  await ledger.put(keyOf(1, "note-1/"), "no event");
   now += 60_000;
   const asked = { to: new Date(START + 1), onPage() {} };
   await expect(ledger.report({ ...asked, prefix: "shop-1" })).rejects.toThrow('"shop-1/"');
-  expect(await new Response(await ledger.report({ ...asked, prefix: "shop-" })).text()).toContain("shop-10/");
+  // This customer has no event yet.
+  for (const endpoint of [undefined, "/node/maps/records/changes"])
+    await expect(ledger.report({ ...asked, prefix: "shop-2", endpoint })).rejects.toThrow('"shop-2/"');
+  expect(await new Response(await ledger.report({ ...asked, prefix: "note-" })).text()).toContain("note-1/");
 });
 
 test("wide events come in several pages", async () => {

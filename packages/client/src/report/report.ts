@@ -1,6 +1,6 @@
 /** Makes the auditor's file of a period. A program loads this with its first report. */
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
-import { CALLERS_LINE } from "@sealane/verify/parts";
+import { CALLERS_LINE, type ProvenChange } from "@sealane/verify/parts";
 import { fieldsOf } from "@sealane/wire";
 import { type CallOptions, callOptionsOf } from "../call-options.js";
 import { ClientError, malformed } from "../errors.js";
@@ -15,6 +15,8 @@ import { type Anchoring, anchored, publishedLog } from "./anchors.js";
 import type { ReportOptions, ReportStream } from "./options.js";
 
 const TEXT_CHARS_MAX = 200;
+/** The first billion events of a log have keys of this form. */
+const EVENT_KEY = /^(.*\/)0\d{9}$/;
 const OPTIONS: Known<ReportOptions> = {
   ...{ from: ANY, to: ANY, prefix: ANY, title: ANY, issuer: ANY, record: FLAG, callers: FLAG },
   ...{ endpoint: ANY, checkpoints: ANY, onPage: ANY, ...OF_TRUST, ...OF_A_CALL },
@@ -36,7 +38,8 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
     throw malformed('witnesses sign only what the ledger records. Leave out "record"');
 
   const call = callOptionsOf(options);
-  if (endpoint === undefined) await refuseWiderReport(client, prefix, call);
+  if (endpoint === undefined && call.as !== undefined)
+    throw malformed('a report has the changes of all callers. Leave out "as"');
   const trust = trustOf(client, options);
   const proofs = new Proofs(client, trust);
   const until = await endOfPeriod(client, trust, { ...call, until: to }, realClock);
@@ -53,6 +56,7 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
       }
     }
     for await (const { page, ...read } of proofs.pages({ ...call, since, until, prefix, endpoint, record })) {
+      await refuseOtherLogs(client, prefix, read.changes, call);
       onPage(read);
       yield start + auditFilePage(page);
       start = "";
@@ -63,18 +67,28 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
   return streamOf(anchoring === undefined ? plain : anchored(plain, anchoring, trust, signal));
 }
 
-/** A report goes to outsiders. Both of these mistakes would show them the events of others. */
-async function refuseWiderReport(client: Client, prefix: string | undefined, call: CallOptions): Promise<void> {
-  if (call.as !== undefined) throw malformed('a report has the changes of all callers. Leave out "as"');
+/** A report goes to outsiders. The prefix `shop-1` would show them the events of `shop-10/`. */
+async function refuseOtherLogs(
+  client: Client,
+  prefix: string | undefined,
+  changes: readonly ProvenChange[],
+  call: CallOptions,
+): Promise<void> {
   if (!prefix || prefix.endsWith("/")) return;
-  const query = { prefix: `${prefix}/`, limit: "1" };
-  const page = await client.call("GET /events", { ...call, query }).catch((error: unknown) => {
-    // After such a refusal there is no log of that name.
-    if (!(error instanceof ClientError && error.status !== undefined && error.status < 500)) throw error;
-  });
-  const { key } = fieldsOf(fieldsOf(fieldsOf(page).events)[0]);
-  if (typeof key === "string" && key.startsWith(query.prefix))
-    throw malformed(`this prefix would also show other logs whose names begin so. Give "${query.prefix}"`);
+  const decoder = new TextDecoder(); // The keys of an application need not be text.
+  for (const log of new Set(changes.flatMap(({ key }) => EVENT_KEY.exec(decoder.decode(key))?.[1] ?? []))) {
+    if (!log.startsWith(prefix)) continue;
+    // An ordinary record can have such a key too.
+    const page = await client
+      .call("GET /events", { ...call, query: { prefix: log, limit: "1" } })
+      .catch((error: unknown) => {
+        // After such a refusal there is no log of that name.
+        if (!(error instanceof ClientError && error.status !== undefined && error.status < 500)) throw error;
+      });
+    const { key } = fieldsOf(fieldsOf(fieldsOf(page).events)[0]);
+    if (typeof key === "string" && key.startsWith(log))
+      throw malformed(`this prefix would show every log whose name begins so. For one log, give "${prefix}/"`);
+  }
 }
 
 function warnOfLimits({ facts }: Parameters<NonNullable<ReportOptions["onPage"]>>[0]): void {
