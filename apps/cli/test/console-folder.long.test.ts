@@ -46,7 +46,7 @@ const EVENTS = [
   },
 ];
 
-/** Of its 54 events, ada has 6, and the log `acme/` has 13. */
+/** The ledger has 54 events. Ada has 6 of them, and the log `acme/` has 13. */
 async function writeLog(folder) {
   let now = START_MS;
   const ledger = await open(folder, { clock: () => now });
