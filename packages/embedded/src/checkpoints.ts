@@ -12,7 +12,7 @@ import type { FileContent, VerifyOptions } from "@sealane/verify";
 import type { WitnessPolicy } from "@sealane/verify/parts";
 import { errorCode, errorMessage, safeText } from "@sealane/wire";
 import { pause } from "./clocks.js";
-import { anchorsIn, type FolderAnchors } from "./folder-log.js";
+import type { FolderAnchors } from "./folder-log.js";
 import { atIdleEnd } from "./idle-end.js";
 import { TIMER_MS_MAX } from "./in-time.js";
 import { listener } from "./listener.js";
@@ -132,6 +132,7 @@ export class Checkpoints {
 
   /** Runs a round first if the log lacks something. */
   async #anchorsFor(file: () => FileContent): Promise<FolderAnchors> {
+    const { anchorsIn } = await import("./folder-log.js");
     const look = () => anchorsIn(this.#folder, file);
     const first = await look().catch(() => undefined); // The round mends that, or reports it.
     return first !== undefined && this.#isWhole(first) ? first : this.#round().then(look);

@@ -16,7 +16,6 @@ import { Access, type HoldingOptions } from "./access.js";
 import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
 import { BACK_MS_MAX, warnOfEarlierClock } from "./clocks.js";
 import { explainOpen, unusable } from "./explain.js";
-import { earlierStamps } from "./folder-log.js";
 import { inTime } from "./in-time.js";
 import { untilMigrated } from "./migrated.js";
 import { removeTemporary } from "./temporary.js";
@@ -82,6 +81,7 @@ export class FolderClient extends ServiceClient {
   override async report(options: ReportOptions = {}): ReturnType<ServiceClient["report"]> {
     await this.#renewCertificate(options?.timeoutMs);
     const { makeReport } = await import("@sealane/client/report/internal");
+    const { earlierStamps } = await import("./folder-log.js");
     return makeReport(this, options, this.#checkpoints?.anchoring ?? earlierStamps(this.#path));
   }
 
