@@ -4,14 +4,14 @@
  */
 
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { type FileHandle, mkdir, mkdtemp, open, rm, statfs, writeFile } from "node:fs/promises";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { type FileHandle, mkdir, mkdtemp, open, rm, statfs, truncate, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createSelfSigned, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { need } from "@sealane/tidy/programs";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFailed, test, vi } from "vitest";
 import { launch, type StartedNode, started } from "./command.js";
 import { command } from "./fake-io.js";
 import { LISTEN } from "./listen.js";
@@ -188,6 +188,21 @@ async function writeUntilFull(file: FileHandle): Promise<void> {
   }
 }
 
+/** Suspends a node, and acts once each of its threads has finished what it had begun. */
+async function whileStill({ process }: Watched, act: () => Promise<void>): Promise<void> {
+  const threads = `/proc/${process.pid}/task`;
+  process.kill("SIGSTOP");
+  try {
+    await eventually(() => {
+      for (const id of readdirSync(threads))
+        expect(readFileSync(join(threads, id, "status"), "utf8")).toMatch(/^State:\s+T/m);
+    });
+    await act();
+  } finally {
+    process.kill("SIGCONT");
+  }
+}
+
 beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), "sealane-faults-"));
   await mkdir(join(root, "first"));
@@ -245,6 +260,8 @@ test("a node that stands still is named by the primary, with its distance", asyn
 test("a node with a full disk hands over, waits, and continues", async () => {
   await lead(first);
   const filler = await open(join(first.dir, "..", "filler"), "w");
+  // After a failure, the later tests would wait for this disk in vain.
+  onTestFailed(() => truncate(join(first.dir, "..", "filler")));
   const { bavail, bsize } = await statfs(first.dir);
   await filler.write(new Uint8Array(bavail * bsize - 2 ** 20));
   await logs(first, { event: "room", state: "low", level: "warn" });
@@ -275,10 +292,12 @@ test("a node with a full disk hands over, waits, and continues", async () => {
   const fill = async () => {
     for (let count = 0; ; count++) await writeFile(join(inodes, `${count}`), "");
   };
-  await expect(fill()).rejects.toMatchObject({ code: "ENOSPC" });
-  expect(await backUp()).toMatchObject(incomplete);
-  expect(await backUp("--dry-run")).toMatchObject(incomplete);
-  await rm(inodes, { recursive: true });
+  // A node that runs frees an inode whenever it replaces or removes one of its small files.
+  await whileStill(first, async () => {
+    await expect(fill()).rejects.toMatchObject({ code: "ENOSPC" });
+    expect(await backUp()).toMatchObject(incomplete);
+    expect(await backUp("--dry-run")).toMatchObject(incomplete);
+  }).finally(() => rm(inodes, { recursive: true }));
   await shows(first, "/ready", "200 ready");
 });
 
