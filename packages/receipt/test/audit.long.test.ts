@@ -204,6 +204,8 @@ describe("the auditor's file in Chromium", () => {
       ] as const) {
         await page.setViewportSize({ width, height: 900 });
         await page.emulateMedia({ colorScheme });
+        // The page learns of its new width just before the browser draws it, and chooses a layout.
+        await page.evaluate(() => new Promise(requestAnimationFrame));
         const { violations } = await page.evaluate<AxeResults>(`${axe}; axe.run()`);
         expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
         expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
