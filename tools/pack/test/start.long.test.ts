@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ROOT } from "./machine.js";
 
-/** It is about 1.07 MB today. zod, the portable curves or the verifier would each add 100 kB. */
+/** Each of zod, the portable curves and the verifier would add 100 kB, and exceed this. */
 const BYTES_MAX = 1_150_000;
 
 test("`open` loads only what a write needs, and no other package", () => {
