@@ -292,12 +292,14 @@ test("a node with a full disk hands over, waits, and continues", async () => {
   const fill = async () => {
     for (let count = 0; ; count++) await writeFile(join(inodes, `${count}`), "");
   };
+  onTestFailed(() => rm(inodes, { recursive: true, force: true }));
   // A node that runs frees an inode whenever it replaces or removes one of its small files.
   await whileStill(first, async () => {
     await expect(fill()).rejects.toMatchObject({ code: "ENOSPC" });
     expect(await backUp()).toMatchObject(incomplete);
     expect(await backUp("--dry-run")).toMatchObject(incomplete);
-  }).finally(() => rm(inodes, { recursive: true }));
+    await rm(inodes, { recursive: true });
+  });
   await shows(first, "/ready", "200 ready");
 });
 
