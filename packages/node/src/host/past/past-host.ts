@@ -15,7 +15,6 @@ import { unlessLostPage } from "../directory/page-storage.js";
 import type { Asker } from "../joining/node-client.js";
 import { BehindNote } from "./behind-note.js";
 import { HeldFiles, type PastSite } from "./held-files.js";
-import { draftChunk } from "./keep-chunk.js";
 import { PastClient } from "./past-client.js";
 
 /** How often the node looks whether chunks were archived, in ms. */
@@ -134,6 +133,7 @@ export class PastHost {
     const folder = files.wanted?.last === last ? files.wanted.folder : undefined;
     if (folder === undefined) return;
     const isStillWanted = (): Promise<boolean> => this.#isWanted(last, folder);
+    const { draftChunk } = await import("./keep-chunk.js"); // An embedded ledger never needs it.
     const leaf = await files.leafBefore(last + 1);
     const draft = await this.client.chunk(apiAddress, last, (download) =>
       draftChunk(dataDir.disk, folder, keys.id, download, leaf),
