@@ -15,7 +15,7 @@ export interface ArchiveFlags {
   readonly serviceCert?: string;
 }
 
-/** @throws {CliError} when no snapshot replaces the old chunks. Then nothing was moved. */
+/** @throws {CliError} when no snapshot replaces the old chunks, or when one of them is damaged. */
 export async function archive(
   io: Io,
   directory: string,
@@ -48,7 +48,10 @@ export async function archive(
     const advice = "Some files may have moved, and none is lost. Run the command again";
     throw new CliError(`the archive is not finished: ${cause.message}. ${advice}`, { cause });
   });
-  for (const line of lines(done, target, dryRun)) if (!(await io.printLine(line))) return;
+  for (const line of lines(done, target, dryRun)) if (!(await io.printLine(line))) break;
+  if (done.damage === undefined) return;
+  const advice = "Put a good copy from a backup or another node in its place, and run `sealane ledger verify`";
+  throw new CliError(`the files ${dryRun ? "would move" : "have moved"}, but ${done.damage}. ${advice}`);
 }
 
 function lines({ moved, firstSeqno, snapshot }: Archived, target: string, dryRun: boolean): string[] {

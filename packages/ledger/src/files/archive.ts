@@ -18,6 +18,7 @@ import { checkEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { SnapshotAudit } from "../verify/snapshot-audit.js";
+import { damageIn } from "./archive-check.js";
 import { noteArchive } from "./archive-note.js";
 import { checkTarget } from "./archive-target.js";
 import type { Disk } from "./disk.js";
@@ -55,11 +56,15 @@ export interface Archived {
   readonly firstSeqno: number;
   /** The snapshot from which the ledger can continue. */
   readonly snapshot: { readonly name: string; readonly seqno: number };
+  /**
+   * Why these files did not pass their check. They move all the same, because the disk may be full.
+   */
+  readonly damage?: string;
 }
 
 /**
  * Moves committed chunks to another directory, if all their entries are covered by the oldest
- * committed snapshot.
+ * committed snapshot. Then it checks them there, so look at `damage` in the result.
  * @param directory - The directory of the ledger.
  * @param target - Created if it is missing.
  * @throws {LedgerError} Nothing was moved if the code is one of these: `no-snapshot`;
@@ -69,7 +74,7 @@ export interface Archived {
  * @throws {LedgerError} `storage-failed` if the operating system failed. Call the function again.
  * @example
  * const options = { suite, snapshots: "data/snapshots" };
- * const { moved } = await archiveBelow("data/ledger", "/mnt/archive", options);
+ * const { moved, damage } = await archiveBelow("data/ledger", "/mnt/archive", options);
  */
 export async function archiveBelow(directory: string, target: string, options: ArchiveOptions): Promise<Archived> {
   const { disk = nodeDisk } = options;
@@ -93,8 +98,12 @@ export async function archiveBelow(directory: string, target: string, options: A
       await checkTarget(disk, paths, old);
       return old;
     };
-    const planned = (await listOld()).map(({ name }) => name);
-    if (options.dryRun === true) return { moved: planned, firstSeqno: first, snapshot };
+    const checkedIn = async (folder: string, old: readonly ChunkName[]): Promise<Archived> => {
+      const damage = await damageIn(options.suite, { disk, folder, chunks: old }, ledger);
+      return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot, ...(damage && { damage }) };
+    };
+    const planned = await listOld();
+    if (options.dryRun === true) return checkedIn(directory, planned);
     await disk.makeDirectory(target);
     if (planned.length === 0) return { moved: [], firstSeqno: first, snapshot };
     // A full disk has room for the note only after the first chunk has left.
@@ -109,7 +118,7 @@ export async function archiveBelow(directory: string, target: string, options: A
       isNoted ||= await noteIfRoom();
     }
     if (!isNoted) await note();
-    return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot };
+    return checkedIn(target, old);
   });
 }
 

@@ -269,6 +269,16 @@ describe("archiving", () => {
     expect(await archiveBelow("ledger", "archive", options(disk))).toMatchObject({ moved: [], firstSeqno: 10 });
   });
 
+  test.each(["ledger_1-5.committed", "ledger_6-9.committed"])("names damage anywhere in %s", async (name) => {
+    for (let at = 0; at < files.get(name).length; at += 211) {
+      const disk = onDisk(new Map([...files, [name, flip(files.get(name), at)]]));
+      // Damage on the way to the snapshot's entry is met before anything moves.
+      const result = await archiveBelow("ledger", "archive", options(disk)).catch((error) => error);
+      if (result instanceof Error) expect([result.name, disk.contents("archive").size]).toEqual(["LedgerError", 0]);
+      else expect(result.damage, `byte ${at}`).toContain(`${name} is damaged`);
+    }
+  });
+
   test("stops before the given seqno, and never moves the last chunk", async () => {
     const disk = onDisk();
     const below = await archiveBelow("ledger", "archive", { ...options(disk), below: seqno(9) });
