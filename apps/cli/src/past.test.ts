@@ -35,3 +35,11 @@ it.each([
 ])("the removal of the first of %j warns of what would be lost", (firsts, text) => {
   expect(lastHolderWarning(past(...firsts), "node0")).toEqual(text && expect.stringMatching(text));
 });
+
+it("a damaged node is neither whole nor a reason to let the last good one go", () => {
+  const [good, other] = past(1, 1).nodes;
+  const damaged = { ...other, holds: { ...other.holds, damaged: true } };
+  expect(pastText({ nodes: [good, damaged] })).toMatch(/^DAMAGED on 1 node, and whole on 1 of 2/);
+  expect(lastHolderWarning({ nodes: [{ ...good, answers: false }, damaged] }, "node0")).toMatch(/last good copy/);
+  expect(lastHolderWarning({ nodes: [good, damaged] }, "node1")).toBeUndefined();
+});

@@ -39,7 +39,13 @@ export function pastText(past: PastState | undefined): string {
   const first = past && firstHeld(past);
   if (past === undefined || first === undefined) return "unknown";
   const isLate = (id: string): boolean => past.late?.some((node) => node.id === id) === true;
-  const whole = past.nodes.filter(({ id, holds, answers }) => answers && holds?.first === 1 && !isLate(id)).length;
+  const sound = past.nodes.filter(({ holds }) => holds?.damaged !== true);
+  const whole = sound.filter(({ id, holds, answers }) => answers && holds?.first === 1 && !isLate(id)).length;
+  const damaged = past.nodes.length - sound.length;
+  if (first === 1 && damaged > 0) {
+    const advice = "`sealane ledger verify` names the file. Stop that node, and repair it";
+    return `DAMAGED on ${damaged} ${damaged === 1 ? "node" : "nodes"}, and whole on ${whole} of ${past.nodes.length}. ${advice}`;
+  }
   if (first === 1 && whole === 0)
     return "UNCLEAR: only a late node has the first entries, and it may lack the next ones";
   if (first === 1) return `whole on ${whole} of ${past.nodes.length} ${past.nodes.length === 1 ? "node" : "nodes"}`;
@@ -52,8 +58,9 @@ export function pastText(past: PastState | undefined): string {
   return `NOT WHOLE: no node that answers has ${lacking}, so they have no history and no proofs. ${advice}`;
 }
 
-export function holdingText({ first, firstOnDisk }: Holding): string {
-  return `entries from ${first}${first < firstOnDisk ? ` (on its disk from ${firstOnDisk})` : ""}`;
+export function holdingText({ first, firstOnDisk, damaged }: Holding): string {
+  const onDisk = first < firstOnDisk ? ` (on its disk from ${firstOnDisk})` : "";
+  return `entries from ${first}${onDisk}${damaged ? ", DAMAGED" : ""}`;
 }
 
 /**
@@ -77,8 +84,11 @@ export async function pastWarning(
 /** @returns undefined if the service loses no entries with this node. */
 export function lastHolderWarning(past: PastState | undefined, nodeId: string): string | undefined {
   const node = past?.nodes.find(({ id }) => id === nodeId);
-  const only = past && heldOnlyBy(past, nodeId);
-  if (past === undefined || node === undefined || only === undefined) return undefined;
+  if (past === undefined || node === undefined) return undefined;
+  if (firstHeld(past, nodeId) !== 1 && past.nodes.some((other) => other !== node && other.holds?.damaged))
+    return "another node has a damaged file, and this one may have the last good copy. Keep its directory or a backup";
+  const only = heldOnlyBy(past, nodeId);
+  if (only === undefined) return undefined;
   const entries = `the entries ${only.first} to ${only.last}`;
   const isCertain = past.nodes.every(({ holds }) => holds !== null);
   const what = isCertain

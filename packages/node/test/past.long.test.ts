@@ -79,6 +79,22 @@ describe("a node that joins from a snapshot", () => {
     expect(await verifyDirectory(second.dir)).toMatchObject({ ok: true, firstSeqno: 1 });
   });
 
+  it("does not count as a holder once it has met damage in its own copy", async () => {
+    const { lease } = stopped();
+    const first = await started(await copyOf(stopped().dir));
+    const second = await joined(first, OPTIONS);
+    await until(() => holdingOf(first, second.node.nodeId)?.first === 1);
+    await flipEntry(join(second.dir, "ledger", await chunkOf(join(second.dir, "ledger"), lease)), lease);
+    await expectProven(second, "lease");
+    expect(holdingOf(second).damaged).toBe(true);
+    await until(() => holdingOf(first, second.node.nodeId).damaged);
+
+    const ballot = signedBy(await memberKey(first), { type: "remove-node", nodeId: first.node.nodeId }, first);
+    const { error } = (await call(first.node, "POST", "/governance/ballots", ballot)).body;
+    expect(error.message).toContain("may have the last good copy");
+    expect((await remove(first, second.node.nodeId)).status).toBe(200);
+  });
+
   it("keeps no damaged chunk, holds its last holder back, and continues after a restart", async () => {
     const { lease, deed } = stopped();
     const dir = await copyOf(stopped().dir);

@@ -28,7 +28,7 @@ export function addStatus(program: Command, io: Io): void {
     summary: "show whether the service works, and its nodes",
     description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-      "nodes that ask to join. The exit code is 1 if the service cannot commit, or if missing or late nodes leave it none to spare.",
+      "nodes that ask to join. The exit code is 1 if the service cannot commit, if missing or late nodes leave it none to spare, or if a node has found a damaged file.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
   }).option(
     "--json",
@@ -57,7 +57,7 @@ export function addStatus(program: Command, io: Io): void {
       io.warnLine("sealane: this ledger is embedded, so nothing listens at its addresses.");
     warnOfLedgerTime(io, time?.aheadMs);
     const fingerprint = serviceIdOf(network.serviceCertificate);
-    const ok = verdictOf(lateness, upgrade).isHealthy;
+    const ok = verdictOf(lateness, upgrade, past).isHealthy;
     const { late } = lateness;
     // Programs poll the JSON while nodes are away, and take another exit code for no answer.
     if (options.json === true) {
@@ -69,10 +69,17 @@ export function addStatus(program: Command, io: Io): void {
   });
 }
 
-function verdictOf({ best, late }: Lateness, upgrade: UpgradeState | undefined): Soundness {
+function verdictOf(
+  { best, late }: Lateness,
+  upgrade: UpgradeState | undefined,
+  past: PastState | undefined,
+): Soundness {
   const soundness = soundnessOf(best, late);
-  if (!upgrade?.application?.failure) return soundness;
-  return { ...soundness, isHealthy: false, reason: "refuses calls, because a migration has failed" };
+  if (upgrade?.application?.failure)
+    return { ...soundness, isHealthy: false, reason: "refuses calls, because a migration has failed" };
+  if (past?.nodes.some(({ holds }) => holds?.damaged))
+    return { ...soundness, isHealthy: false, reason: `${soundness.reason}. A node has a damaged file` };
+  return soundness;
 }
 
 /** @returns undefined when the primary does not answer, or runs release 0.1.0. */
@@ -98,7 +105,7 @@ export function statusLines(
   fingerprint?: string,
   lateness: Lateness = { best: node, late: past?.late },
 ): string[] {
-  const { reason, missing } = verdictOf(lateness, upgrade);
+  const { reason, missing } = verdictOf(lateness, upgrade, past);
   const rows: [label: string, text: string | undefined][] = [
     ["service", reason],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),

@@ -65,6 +65,13 @@ test.each([
   expect(health.warnings).toEqual(warnings.map((warning) => expect.stringMatching(warning)));
 });
 
+test.each([[[a, b, c]], [[b]]])("a node with a damaged file is never green: %#", (states) => {
+  const nodes = IDS.map((id) => ({ id, holds: { first: 1, damaged: id === "c" }, answers: true }));
+  const health = healthOf({ states, isConfirmed: true, stalledMs: 0, upgrade: undefined, past: { nodes } });
+  expect([health.state, health.nodes[2].state]).toEqual(["warn", "warn"]);
+  expect(health.nodes[2].note).toContain("damaged");
+});
+
 test.each([
   [[a, b, c], "warn", "3 of 3 nodes are up, but 1 is late. If one more fails, writes wait."],
   [[b], "warn", "3 of 3 nodes are up, but 1 is late. If one more fails, writes wait."],
@@ -84,6 +91,7 @@ test.each([
   ["waited for 10 s", "bad", {}, { stalledMs: STALLED_MS }],
   ["no currency", "bad", {}, { upgrade: { application: { failure: "no currency" } } }],
   ["snapshot failed: EIO", "warn", { snapshots: { problem: "EIO" } }, {}],
+  ["is damaged", "warn", {}, { past: { nodes: [{ id: "a", holds: { first: 1, damaged: true }, answers: true }] } }],
   ["entries before 20", "warn", {}, { past: { nodes: [{ id: "a", holds: { first: 20 }, answers: true }] } }],
 ])("a folder says %j, and names no cluster", (words, expected, own, more) => {
   const health = folderHealthOf({ states: [state("a", own)], isConfirmed: true, stalledMs: 0, ...more }, []);

@@ -104,7 +104,8 @@ function verdictOf(
   if (upgrade?.application?.failure) return stopped("A migration has failed. Correct it, and restart the nodes.");
   const lateCount = voters.filter(({ id, state }) => state !== "bad" && late.some((node) => node.id === id)).length;
   if (count("unknown") > 0 && lateCount === 0) {
-    return { state: "good", text: "Writes commit", detail: "A majority is up. The console cannot reach all nodes." };
+    const state = count("warn") > 0 ? "warn" : "good";
+    return { state, text: "Writes commit", detail: "A majority is up. The console cannot reach all nodes." };
   }
   const running = up + count("unknown");
   const spare = Math.max(0, running - lateCount - needed);
@@ -122,16 +123,19 @@ function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past, lat
   const own = states.find(({ nodeId }) => nodeId === node.id);
   const lag = late?.find(({ id }) => id === node.id);
   const condition = conditionOf(node, own, best);
-  const note =
-    lag &&
-    [`It ${lagText(lag, condition.state === "bad")}.`, ...(condition.note === null ? [] : [condition.note])].join(" ");
+  const holds = past?.nodes.find(({ id }) => id === node.id)?.holds;
+  const troubles = [
+    ...(lag ? [`It ${lagText(lag, condition.state === "bad")}.`] : []),
+    ...(holds?.damaged ? ["One of its files is damaged. `sealane ledger verify` names it."] : []),
+  ];
+  const note = troubles.concat(condition.note ?? []).join(" ");
   return {
     id: node.id,
     address: node.apiAddress,
     ...condition,
-    ...(note !== undefined && { note, state: condition.state === "bad" ? "bad" : "warn" }),
+    ...(troubles.length > 0 && { note, state: condition.state === "bad" ? "bad" : "warn" }),
     committed: own?.committed ?? null,
-    firstSeqno: past?.nodes.find(({ id }) => id === node.id)?.holds?.first ?? null,
+    firstSeqno: holds?.first ?? null,
     uptimeMs: own?.uptimeMs ?? null,
     release: upgrade?.nodes.find(({ id }) => id === node.id)?.release?.release ?? null,
   };

@@ -72,6 +72,8 @@ export class LocalNode implements RunningNode {
   /** The times at which the page file has lost a page, within the last hour. */
   #lossesMs: number[] = [];
   #hasScrubFailed = false;
+  /** A new core must hear of it again. */
+  #hasDamagedFile = false;
   /** The maps whose indexes this node has derived again, because a scrub found them wrong. */
   readonly #staleMaps = new Set<string>();
 
@@ -254,11 +256,13 @@ export class LocalNode implements RunningNode {
   }
 
   async #scrubFiles({ unread, keyring, ledger }: Beginning, host: NodeHost): Promise<void> {
+    if (this.#hasDamagedFile) host.handle({ type: "files-damaged", isOfState: false });
     if (unread === undefined) return;
     const { settings, dataDir, problems } = this.#site;
     const files = { suite: settings.suite, dataDir, keyring, ledger };
     for await (const { what, cause, isOfState } of scrub(files, unread, Math.random, host.stopping)) {
       this.#hasScrubFailed = true;
+      this.#hasDamagedFile = true;
       host.handle({ type: "files-damaged", isOfState });
       problems.failed(what, cause);
     }

@@ -11,6 +11,8 @@ const Holding = openObject({
   first: integer(1),
   /** The first entry on its own disk. */
   firstOnDisk: integer(1),
+  /** True if it has found a file on its disk damaged or unreadable since its start. */
+  damaged: optional(boolean),
 });
 export type Holding = TypeOf<typeof Holding>;
 
@@ -50,12 +52,13 @@ export const parsePastState: Parser<PastState> = documentParser("state of the pa
 
 /**
  * @param without - A node that does not count, because it will leave. Then late nodes do not count
- * either, because their ledgers may end before those of the others begin.
+ * either, because their ledgers may end before those of the others begin. Nor do damaged nodes.
  * @returns the first entry that a node which answers has. 1 means that the past is whole. Undefined
  * if no such node has said what it holds.
  */
 export function firstHeld({ nodes, late = [] }: PastState, without?: string): number | undefined {
-  const absent = without === undefined ? [] : [without, ...late.map(({ id }) => id)];
+  const doubtful = [...late, ...nodes.filter(({ holds }) => holds?.damaged)];
+  const absent = without === undefined ? [] : [without, ...doubtful.map(({ id }) => id)];
   const firsts = nodes.flatMap(({ id, holds, answers }) =>
     answers && !absent.includes(id) ? (holds?.first ?? []) : [],
   );

@@ -116,6 +116,7 @@ export class EntryReads {
       done(good, nowMs, "");
       return;
     }
+    if (source === undefined && entries.length > 0) others.holdings.isDamaged = true;
     const failure = entries.length > 0 ? `entry ${range.from} is damaged, or belongs to another ledger` : problem;
     if (failure !== undefined) this.#handleFailure(source, failure, nowMs);
     const damage = reading.damage ?? (failure === undefined ? undefined : damageOf(source, range.from));

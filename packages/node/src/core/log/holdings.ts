@@ -34,6 +34,8 @@ export class Holdings {
   own: Held | undefined;
   /** What the primary says of late nodes, if it says it. */
   late: PastState["late"];
+  /** Whether a check or a read has found a damaged file on this node's disk. */
+  isDamaged = false;
   readonly #id: NodeId;
   readonly #nodes: () => readonly NetworkNode[];
   readonly #known = new Map<string, Known>();
@@ -49,9 +51,14 @@ export class Holdings {
     return this.#trusted.filter(({ id }) => id !== this.#id);
   }
 
+  /** What this node says about itself. */
+  get report(): Holding | undefined {
+    return this.own && knownFields({ ...this.own, damaged: this.isDamaged });
+  }
+
   /** On the primary. */
-  handleReport(id: NodeId, { first, firstOnDisk }: Holding, nowMs: number): void {
-    this.#known.set(id, { holds: { first, firstOnDisk }, untilMs: this.#untilMs(nowMs) });
+  handleReport(id: NodeId, report: Holding, nowMs: number): void {
+    this.#known.set(id, { holds: knownFields(report), untilMs: this.#untilMs(nowMs) });
     const { others } = this;
     for (const known of this.#known.keys()) if (!others.some((node) => node.id === known)) this.#known.delete(known);
   }
@@ -86,9 +93,8 @@ export class Holdings {
   }
 
   #stateOf(id: NodeId, nowMs: number): PastState["nodes"][number] {
-    const { own } = this;
-    if (id === this.#id && own !== undefined)
-      return { id, holds: { first: own.first, firstOnDisk: own.firstOnDisk }, answers: true };
+    const own = id === this.#id ? this.report : undefined;
+    if (own !== undefined) return { id, holds: own, answers: true };
     const { holds = null, untilMs = nowMs } = this.#known.get(id) ?? {};
     return { id, holds, answers: holds !== null && nowMs < untilMs };
   }
@@ -100,4 +106,8 @@ export class Holdings {
   #untilMs(nowMs: number): number {
     return nowMs + REPORTS_MISSED_MAX * this.reportEveryMs;
   }
+}
+
+function knownFields({ first, firstOnDisk, damaged }: Holding): Holding {
+  return { first, firstOnDisk, ...(damaged && { damaged }) };
 }

@@ -20,24 +20,26 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
   /** Whether the last report is out of date, or has got no list in return. */
   let isUrgent = true;
   let isAsking = false;
+  let hasReportedDamage = false;
 
   function dueMs(): number {
     const { primary, view } = log.replica;
     const isIdle = known.own === undefined || primary === undefined || primary === config.id || log.standing.isRetired;
     if (isIdle || (isAsking && reportedIn === view)) return Number.POSITIVE_INFINITY;
     // A node that lacks entries wants to know soon who has them.
-    const isSoon = isUrgent || reportedIn !== view;
+    const isSoon = isUrgent || reportedIn !== view || known.isDamaged !== hasReportedDamage;
     return reportedMs + (isSoon ? config.timing.heartbeatMs : known.reportEveryMs);
   }
 
   function report(nowMs: number): void {
-    if (known.own === undefined) return;
-    const { first, firstOnDisk } = known.own;
+    const holding = known.report;
+    if (holding === undefined) return;
+    hasReportedDamage = known.isDamaged;
     reportedIn = log.replica.view;
     reportedMs = nowMs;
     isUrgent = false;
     isAsking = true;
-    forwarder.ask("PUT /node/past", { first, firstOnDisk }, nowMs, ({ status, body }) => {
+    forwarder.ask("PUT /node/past", holding, nowMs, ({ status, body }) => {
       isAsking = false;
       // A primary of an earlier release does not know the route.
       if (status === 200) unlessThrown(WireError, () => handleList(parsePastState(parseJson(body)), nowMs));
@@ -74,6 +76,9 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
       held({ first, firstOnDisk, archives, wants, skipsAhead }) {
         isUrgent ||= first !== known.own?.first || firstOnDisk !== known.own.firstOnDisk;
         known.own = { first, firstOnDisk, archives, wants, skipsAhead };
+      },
+      "files-damaged"() {
+        known.isDamaged = true;
       },
       "past-fetched": ({ hasWorked }, nowMs) => backfill.handleFetched(hasWorked, nowMs),
       "snapshot-missed": (_, nowMs) => skipAhead.handleMissed(nowMs),

@@ -29,10 +29,15 @@ export function assertNotLastHolder(
   const only = heldOnlyBy(past, id);
   const isUnclear = (mayHaveGap || firstHeld(past, id) === undefined) && answering.length > 1;
   if (only === undefined && !isUnclear) return;
+  const otherWay = "To remove it all the same, stop it first.";
+  if (firstHeld(past, id) !== 1 && answering.some((node) => node.id !== id && node.holds?.damaged)) {
+    const what = "Another node has a damaged file, and this one may have the last good copy";
+    throw new RequestError("overloaded", `${what}. Repair that node, and vote again. ${otherWay}`);
+  }
   const what =
     only === undefined
       ? "The other nodes are late, or have not said yet which entries they hold"
       : `Only this node holds the entries ${only.first} to ${only.last}, which the other nodes are still fetching`;
   const advice = 'Vote again when "sealane status" shows that another node has them';
-  throw new RequestError("overloaded", `${what}. ${advice}. To remove it all the same, stop it first.`);
+  throw new RequestError("overloaded", `${what}. ${advice}. ${otherWay}`);
 }

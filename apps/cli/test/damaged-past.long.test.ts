@@ -1,0 +1,67 @@
+/** What the commands say about a node with one wrong bit in an old chunk. */
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { connect } from "@sealane/client";
+import { startNode } from "@sealane/node";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { run } from "../src/cli.js";
+import { FakeIo } from "./fake-io.js";
+
+async function command(...argv) {
+  const io = new FakeIo();
+  return { code: await run(argv, io), out: io.out.join("\n"), err: io.err.join("\n") };
+}
+
+/** A second call of `flip` mends the chunk. */
+async function damagedNode() {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-damaged-past-"));
+  onTestFinished(() => rm(dir, { recursive: true, force: true }));
+  const options = { dataDir: join(dir, "node"), cacheBytes: 16_384, snapshotEvery: 6 };
+  const node = await startNode({ ...options, service: { type: "new" } });
+  const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
+  for (let value = 0; node.state().snapshots.last < 50; value++) await client.put("key", value);
+  client.close();
+  await node.stop();
+  const ledger = join(options.dataDir, "ledger");
+  const name = (await readdir(ledger)).find((each) => each.startsWith("ledger_1-"));
+  async function flip() {
+    const bytes = await readFile(join(ledger, name));
+    bytes[1_000] ^= 1;
+    await writeFile(join(ledger, name), bytes);
+  }
+  await flip();
+  return { dir, options, name, flip };
+}
+
+test("status fails once the node has found the damage, and passes after the repair", async () => {
+  const { options, flip } = await damagedNode();
+  const start = () => startNode({ ...options, service: { type: "resume" } });
+  let node = await start();
+  onTestFinished(() => node.stop());
+  const status = (...flags) =>
+    command("status", "--url", node.apiUrl, "--service-cert", join(options.dataDir, "service.pem"), ...flags);
+  await node.ready;
+  await vi.waitUntil(() => node.vitals.hasScrubFailed, 60_000);
+  const { code, out } = await status();
+  expect(out).toMatch(/^service: .*damaged/m);
+  expect(out).toMatch(/^past: +DAMAGED on 1 node, and whole on 0 of 1/m);
+  expect(code).toBe(1);
+  expect(JSON.parse((await status("--json")).out).ok).toBe(false);
+
+  await node.stop();
+  await flip();
+  node = await start();
+  await node.ready;
+  expect(await status()).toMatchObject({ code: 0, out: expect.stringContaining("whole on 1 of 1 node") });
+});
+
+test("ledger archive makes room all the same, but fails and names the chunk", async () => {
+  const { dir, options, name } = await damagedNode();
+  const bytes = await readFile(join(options.dataDir, "ledger", name));
+  for (const flags of [["--dry-run"], []]) {
+    const result = await command("ledger", "archive", options.dataDir, join(dir, "archive"), ...flags);
+    expect(result).toMatchObject({ code: 1, err: expect.stringContaining(`${name} is damaged`) });
+  }
+  expect(await readFile(join(dir, "archive", name))).toEqual(bytes);
+});
