@@ -10,12 +10,14 @@ function systemError(code: string, fields: object = {}): Error {
   return Object.assign(new Error(`${code}: raw text of the system`), { code, ...fields });
 }
 
-function clientError(code: "unreachable" | "no-quorum" | "undecided", cause?: unknown): ClientError {
+function clientError(code: ClientError["code"], cause?: unknown): ClientError {
   return new ClientError(code, "https://h:1 said no", { retryable: true, cause });
 }
 
 test.each<[unknown, string]>([
   [new CliError("do this"), "do this."],
+  // A node also uses this code for a vote that comes too early, and only its message says why.
+  [clientError("overloaded"), "https://h:1 said no."],
   [
     clientError("undecided"),
     "undecided: the write may still commit. Check whether it did before you run the command again.",

@@ -81,7 +81,6 @@ const SERVICE_REASONS: Readonly<Record<string, string>> = {
   "no-quorum": "the service has no quorum, because too few of its nodes are connected. `sealane status` shows them",
   "no-primary":
     "the service has no primary right now. Try again in a few seconds. If this lasts, check the --app of each node",
-  overloaded: "the service is overloaded. Try again later",
   lost: "the write was lost when another node became the primary. Run the command again",
   stopping: "the node is stopping. Use another one with --url",
   retired: "this node was removed from its service. Use another one with --url",
