@@ -4,7 +4,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { NodeId } from "@sealane/wire";
 import { type NetworkNode, parseNetworkState } from "@sealane/wire/api";
 import { nodeIdOf } from "../../core/state/identity.js";
-import { type Asker, accepted, askNode } from "./node-client.js";
+import type { Asker } from "./node-client.js";
 
 const HALF_A_SECOND_MS = 500;
 
@@ -17,7 +17,9 @@ interface AskedNetwork {
 }
 
 /** @returns undefined if there is no valid answer. The caller can ask again later. */
-export function askNetwork(url: string, asker: Asker): Promise<AskedNetwork | undefined> {
+export async function askNetwork(url: string, asker: Asker): Promise<AskedNetwork | undefined> {
+  // An embedded ledger has no other node to ask, so its start does without this module.
+  const { accepted, askNode } = await import("./node-client.js");
   const what = `ask ${url} for its time and the nodes that it knows`;
   const askedMs = Date.now();
   return askNode(url, asker, { path: "/node/network", what }, (answer) => {

@@ -7,7 +7,7 @@ import { fromUtf8 } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";
 import type { EntryRange } from "../../core/log/entry-reads.js";
 import { sendingTimeoutMs } from "../api/sending-places.js";
-import { type Asker, NodeClient, wholeBody } from "../joining/node-client.js";
+import type { Asker, NodeClient } from "../joining/node-client.js";
 
 /** The header of an answer that names the chunk in it. */
 export const CHUNK_HEADER = "chunk-name";
@@ -15,6 +15,9 @@ export const CHUNK_HEADER = "chunk-name";
 const ENTRIES_BEGIN_MS_MAX = 1_500;
 const CHUNK_BEGIN_MS_MAX = 35_000;
 const ERROR_BYTES_MAX = 64 * 1024;
+
+/** An embedded ledger has no other node to ask, so its start does without this module. */
+const nodeClient = () => import("../joining/node-client.js");
 
 export interface Download {
   readonly name: string;
@@ -34,6 +37,7 @@ export class PastClient {
   /** @returns no entries if that node lacks the first one. */
   async entries(apiAddress: string, { from, through, bytesMax }: EntryRange): Promise<Uint8Array[]> {
     const path = `/node/entries/${from}?through=${through}&bytes=${bytesMax}`;
+    const { wholeBody } = await nodeClient();
     const read = async ({ pieces }: Download) => splitEntries(await wholeBody(pieces, bytesMax + ENTRY_BYTES_MAX));
     return (await this.#get(apiAddress, path, ENTRIES_BEGIN_MS_MAX, read)) ?? [];
   }
@@ -61,6 +65,7 @@ export class PastClient {
     beginMs: number,
     read: (download: Download) => Promise<T>,
   ): Promise<T | undefined> {
+    const { NodeClient, wholeBody } = await nodeClient();
     if (this.#isClosed) throw new Error("the node is stopping");
     this.#client ??= new NodeClient(this.#asker());
     const ending = new AbortController();
