@@ -43,7 +43,7 @@ export function pastText(past: PastState | undefined): string {
   const whole = sound.filter(({ id, holds, answers }) => answers && holds?.first === 1 && !isLate(id)).length;
   const damaged = past.nodes.length - sound.length;
   if (first === 1 && damaged > 0) {
-    const advice = "`sealane ledger verify` names the file. Stop that node, and repair it";
+    const advice = 'Stop that node, and repair it until `sealane ledger verify` passes. Then delete its file "damaged"';
     return `DAMAGED on ${damaged} ${damaged === 1 ? "node" : "nodes"}, and whole on ${whole} of ${past.nodes.length}. ${advice}`;
   }
   if (first === 1 && whole === 0)
@@ -86,7 +86,7 @@ export function lastHolderWarning(past: PastState | undefined, nodeId: string): 
   const node = past?.nodes.find(({ id }) => id === nodeId);
   if (past === undefined || node === undefined) return undefined;
   if (firstHeld(past, nodeId) !== 1 && past.nodes.some((other) => other !== node && other.holds?.damaged))
-    return "another node has a damaged file, and this one may have the last good copy. Keep its directory or a backup";
+    return "another node has a damaged file, and this one may have the last good copy. The service refuses to remove it while it runs. Keep its directory or a backup";
   const only = heldOnlyBy(past, nodeId);
   if (only === undefined) return undefined;
   const entries = `the entries ${only.first} to ${only.last}`;

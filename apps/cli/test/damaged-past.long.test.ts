@@ -34,26 +34,35 @@ async function damagedNode() {
   return { dir, options, name, flip };
 }
 
-test("status fails once the node has found the damage, and passes after the repair", async () => {
-  const { options, flip } = await damagedNode();
-  const start = () => startNode({ ...options, service: { type: "resume" } });
-  let node = await start();
+async function resumed(options) {
+  const node = await startNode({ ...options, service: { type: "resume" } });
   onTestFinished(() => node.stop());
+  await node.ready;
   const status = (...flags) =>
     command("status", "--url", node.apiUrl, "--service-cert", join(options.dataDir, "service.pem"), ...flags);
-  await node.ready;
+  return { node, status };
+}
+
+test.each(["with", "without"])("%s a page file, status fails from the discovery until the repair", async (how) => {
+  const { options, flip } = await damagedNode();
+  if (how === "without") await rm(join(options.dataDir, "pages.cache"));
+  const { node, status } = await resumed(options);
   await vi.waitUntil(() => node.vitals.hasScrubFailed, 60_000);
   const { code, out } = await status();
   expect(out).toMatch(/^service: .*damaged/m);
   expect(out).toMatch(/^past: +DAMAGED on 1 node, and whole on 0 of 1/m);
   expect(code).toBe(1);
   expect(JSON.parse((await status("--json")).out).ok).toBe(false);
-
   await node.stop();
+
+  // From here on, only the note can tell of the damage.
   await flip();
-  node = await start();
-  await node.ready;
-  expect(await status()).toMatchObject({ code: 0, out: expect.stringContaining("whole on 1 of 1 node") });
+  const again = await resumed(options);
+  expect(await again.status()).toMatchObject({ code: 1, out: expect.stringContaining('delete its file "damaged"') });
+  await again.node.stop();
+  await rm(join(options.dataDir, "damaged"));
+  const repaired = await resumed(options);
+  expect(await repaired.status()).toMatchObject({ code: 0, out: expect.stringContaining("whole on 1 of 1 node") });
 });
 
 test("ledger archive makes room all the same, but fails and names the chunk", async () => {
@@ -64,4 +73,6 @@ test("ledger archive makes room all the same, but fails and names the chunk", as
     expect(result).toMatchObject({ code: 1, err: expect.stringContaining(`${name} is damaged`) });
   }
   expect(await readFile(join(dir, "archive", name))).toEqual(bytes);
+  const { status } = await resumed(options);
+  expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
 });

@@ -3,4 +3,5 @@ export { lastCheckpoint } from "./backup/place.js";
 export { unreadableEnd } from "./backup/torn-end.js";
 export { EarlierChunk } from "./chunks/earlier-chunk.js";
 export { holding } from "./chunks/ledger-source.js";
+export { isDamageNoted, noteDamage } from "./files/damage-note.js";
 export { SNAPSHOT_RANKING, snapshotStepsInParts } from "./snapshot/encode-snapshot.js";

@@ -93,6 +93,8 @@ describe("a node that joins from a snapshot", () => {
     const { error } = (await call(first.node, "POST", "/governance/ballots", ballot)).body;
     expect(error.message).toContain("may have the last good copy");
     expect((await remove(first, second.node.nodeId)).status).toBe(200);
+    await second.node.stop();
+    expect(await readdir(second.dir)).toContain("damaged");
   });
 
   it("keeps no damaged chunk, holds its last holder back, and continues after a restart", async () => {

@@ -2,7 +2,7 @@
 import { cp, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { recordsApp } from "../src/app/records-app.js";
 import { DataDir } from "../src/host/directory/data-dir.js";
 import { NodePages } from "../src/host/directory/page-storage.js";
@@ -10,6 +10,7 @@ import { readBack } from "../src/host/directory/read-back.js";
 import { scrub } from "../src/host/directory/scrub.js";
 import { survey } from "../src/host/directory/survey.js";
 import { Problems } from "../src/host/shared/problems.js";
+import { chunkOf, withPast } from "./past-world.js";
 import { found, joined, leaderOf, put, resume } from "./support.js";
 
 const cacheBytes = 16_384;
@@ -77,7 +78,9 @@ test("a scrub passes intact files, and finds one bit in the snapshot or in any e
       await cp(first.dir, copy, { recursive: true });
       const other = await started(copy);
       await flip(join(copy, name), placeIn);
-      expect(await Promise.all(chances.map(other.run))).toEqual(chances.map(() => [DAMAGED]));
+      const messages = await Promise.all(chances.map(other.run));
+      expect(messages).toEqual(chances.map(() => [DAMAGED]));
+      for (const [message] of messages) expect(message).toContain(join(copy, name));
     }),
   );
 
@@ -97,6 +100,26 @@ test("a scrub names a chunk that the system cannot read, and the ledger stays us
   await mkdir(path);
   expect(await run(0)).toEqual([expect.stringContaining(`${path} cannot be read`)]);
   await ledger.flush();
+});
+
+test("a scrub names the chunk with a hole, also after a read that began before it", async () => {
+  const { first, lease } = await withPast({ cacheBytes });
+  await first.node.stop();
+  const { run } = await started(first.dir);
+  const path = join(first.dir, "ledger", await chunkOf(join(first.dir, "ledger"), lease));
+  await writeFile(path, (await readFile(path)).fill(0, 8, 520));
+  expect((await run(0)).map((message) => message.split(" is damaged")[0])).toEqual([path]);
+});
+
+test("a lack of file descriptors is no damage", async () => {
+  const first = await found({ cacheBytes });
+  for (let count = 0; count < 6; count++) await put(first, `key-${count}`);
+  await first.node.stop();
+  const { ledger, run } = await started(first.dir);
+  const error = new Error("the disk refuses it", { cause: Object.assign(new Error(), { code: "EMFILE" }) });
+  const probe = vi.spyOn(ledger, "probe").mockRejectedValueOnce(error).mockRejectedValueOnce(error);
+  expect(await run(0)).toEqual([]);
+  expect(probe.mock.calls.length).toBeGreaterThan(2);
 });
 
 test("a primary that finds damage hands over, and takes no snapshot of its own", async () => {

@@ -50,7 +50,8 @@ export async function archive(
   });
   for (const line of lines(done, target, dryRun)) if (!(await io.printLine(line))) break;
   if (done.damage === undefined) return;
-  const advice = "Put a good copy from a backup or another node in its place, and run `sealane ledger verify`";
+  const advice =
+    "Put a good copy from a backup or another node in its place. Then `sealane ledger verify` checks the older files";
   throw new CliError(`the files ${dryRun ? "would move" : "have moved"}, but ${done.damage}. ${advice}`);
 }
 

@@ -52,6 +52,7 @@ export function namesOf(way: Way, { stopped }: World): string[] {
     "behind.json",
     "behind.valid",
     "behind.kept",
+    "damaged",
     "ledger/ledger_1",
     PLANTED_SNAPSHOT,
   ];

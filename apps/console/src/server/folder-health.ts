@@ -10,7 +10,7 @@ export function folderHealthOf(seen: Seen, others: readonly string[]): views.Hea
   const warnings = [...migrationWarnings(seen), ...others];
   if (problem !== null) warnings.push(`The last snapshot failed: ${problem}.`);
   if (seen.past?.nodes.some(({ holds }) => holds?.damaged))
-    warnings.push("A file of the folder is damaged. `sealane ledger verify` names it.");
+    warnings.push("A file of the folder is damaged. `sealane status` says what to do.");
   if (first > 1)
     warnings.push(`The folder lacks the entries before ${first}, so their values have no history and no proof.`);
   const rest = { nodes: [], committed: null, warnings };

@@ -126,7 +126,7 @@ function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past, lat
   const holds = past?.nodes.find(({ id }) => id === node.id)?.holds;
   const troubles = [
     ...(lag ? [`It ${lagText(lag, condition.state === "bad")}.`] : []),
-    ...(holds?.damaged ? ["One of its files is damaged. `sealane ledger verify` names it."] : []),
+    ...(holds?.damaged ? ["One of its files is damaged. `sealane status` says what to do."] : []),
   ];
   const note = troubles.concat(condition.note ?? []).join(" ");
   return {

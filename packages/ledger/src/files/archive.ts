@@ -9,6 +9,7 @@
  * A node may run at the same time. A note in its directory says where the chunks are, and it reads
  * them there.
  */
+import { join } from "node:path";
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Seqno } from "@sealane/wire";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
@@ -21,6 +22,7 @@ import { SnapshotAudit } from "../verify/snapshot-audit.js";
 import { damageIn } from "./archive-check.js";
 import { noteArchive } from "./archive-note.js";
 import { checkTarget } from "./archive-target.js";
+import { noteDamage } from "./damage-note.js";
 import type { Disk } from "./disk.js";
 import { guarded, unless } from "./disk.js";
 import { ledgerDirectory, snapshotDirectory } from "./ledger-directory.js";
@@ -118,7 +120,10 @@ export async function archiveBelow(directory: string, target: string, options: A
       isNoted ||= await noteIfRoom();
     }
     if (!isNoted) await note();
-    return checkedIn(target, old);
+    const result = await checkedIn(target, old);
+    // A note that cannot be written must not hide the damage from the caller.
+    if (result.damage !== undefined) await noteDamage(disk, join(directory, "..")).catch(() => {});
+    return result;
   });
 }
 

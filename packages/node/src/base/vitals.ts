@@ -29,7 +29,7 @@ export interface Vitals {
   readonly past?: PastState;
   /** The pages of the state. A node without a page file keeps all in memory, and has no numbers. */
   readonly cache?: CacheState;
-  /** Whether the check after its start has found a damaged file, or an index that keeps moving. */
+  /** Whether it knows of a damaged file, or has found an index that keeps moving. */
   readonly hasScrubFailed?: boolean;
 }
 

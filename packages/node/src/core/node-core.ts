@@ -264,7 +264,7 @@ export class NodeCore {
     const [behind, primaryCommit] = [this.#log.behind, this.#log.primaryCommit(this.#nowMs)];
     const cache = this.checkpoints?.cache;
     const vitals = { queues: this.#features.queues, behind, primaryCommit, clockAheadMs, ledgerAheadMs, past };
-    return { ...vitals, ...(cache && { cache }) };
+    return { ...vitals, ...(cache && { cache }), ...(this.#holdings.isDamaged && { hasScrubFailed: true }) };
   }
 
   state(nowMs: number): NodeState {

@@ -72,8 +72,6 @@ export class LocalNode implements RunningNode {
   /** The times at which the page file has lost a page, within the last hour. */
   #lossesMs: number[] = [];
   #hasScrubFailed = false;
-  /** A new core must hear of it again. */
-  #hasDamagedFile = false;
   /** The maps whose indexes this node has derived again, because a scrub found them wrong. */
   readonly #staleMaps = new Set<string>();
 
@@ -158,7 +156,8 @@ export class LocalNode implements RunningNode {
   get vitals(): Vitals | undefined {
     const vitals = unlessThrown(LostPageError, () => this.#host?.core.vitals);
     if (vitals === undefined) return undefined;
-    return { ...vitals, queues: [...vitals.queues, ...this.#ports.queues], hasScrubFailed: this.#hasScrubFailed };
+    const hasScrubFailed = this.#hasScrubFailed || this.#site.dataDir.damage.isKnown;
+    return { ...vitals, queues: [...vitals.queues, ...this.#ports.queues], hasScrubFailed };
   }
 
   get certificateEnds(): ReadonlyMap<CertificateName, number> {
@@ -226,6 +225,7 @@ export class LocalNode implements RunningNode {
     const { settings, dataDir, record, signal } = this.#site;
     try {
       if (!settings.isEmbedded && !signal.aborted) await dataDir.behind.open();
+      await dataDir.damage.sync();
       if (signal.aborted) throw new NodeError("aborted", "The node was stopped while it started.");
     } catch (cause) {
       await beginning.ledger.close();
@@ -256,20 +256,19 @@ export class LocalNode implements RunningNode {
   }
 
   async #scrubFiles({ unread, keyring, ledger }: Beginning, host: NodeHost): Promise<void> {
-    if (this.#hasDamagedFile) host.handle({ type: "files-damaged", isOfState: false });
+    if (this.#site.dataDir.damage.isKnown) host.handle({ type: "files-damaged", isOfState: false });
     if (unread === undefined) return;
     const { settings, dataDir, problems } = this.#site;
     const files = { suite: settings.suite, dataDir, keyring, ledger };
     for await (const { what, cause, isOfState } of scrub(files, unread, Math.random, host.stopping)) {
-      this.#hasScrubFailed = true;
-      this.#hasDamagedFile = true;
+      dataDir.damage.isKnown = true;
       host.handle({ type: "files-damaged", isOfState });
       problems.failed(what, cause);
     }
   }
 
   async #scrubIndexes({ unread, start }: Beginning, host: NodeHost): Promise<void> {
-    if (unread === undefined || start.type !== "resume") return;
+    if (unread?.hasState !== true || start.type !== "resume") return;
     const map = await scrubIndexes(start.replay.state.store, host.stopping).catch((error: unknown) =>
       host.stopping.aborted ? undefined : unlessLostPage(error),
     );

@@ -11,7 +11,7 @@ const Holding = openObject({
   first: integer(1),
   /** The first entry on its own disk. */
   firstOnDisk: integer(1),
-  /** True if it has found a file on its disk damaged or unreadable since its start. */
+  /** True if one of its files was found damaged or unreadable, until an operator ends that. */
   damaged: optional(boolean),
 });
 export type Holding = TypeOf<typeof Holding>;

@@ -18,6 +18,7 @@
  *                         the keys of the first member, if the service was founded without members
  *     backed-up           shows by its time when `sealane backup` last succeeded
  *     behind.*            tells backups whether the node lacks committed entries
+ *     damaged             stays from the discovery of a damaged file until an operator removes it
  *     *.ignored           files that a node does not use, see `setAside` and aside-chunks.ts
  *     occupant*, lock.*   exist while a node runs here, see occupancy.ts
  *
@@ -39,6 +40,7 @@ import { RELEASE } from "../shared/release.js";
 import { BehindFile } from "./behind-file.js";
 import { keepOutOfGit } from "./git-ignore.js";
 import { KeyFiles, PRIVATE_FILE } from "./key-files.js";
+import { KnownDamage } from "./known-damage.js";
 import { EmbeddedFile, LeaseFile, NodeFile, StateFile, StateNeeds } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
 import { Room } from "./room.js";
@@ -55,6 +57,7 @@ export class DataDir {
   readonly keyFiles: KeyFiles | undefined;
   readonly room: Room;
   readonly behind: BehindFile;
+  readonly damage: KnownDamage;
   /** Hears what goes wrong here while no caller waits. */
   readonly observer: ((event: NodeEvent) => void) | undefined;
   /** Set if the node that runs here is attested. */
@@ -81,6 +84,7 @@ export class DataDir {
       }),
     );
     this.behind = new BehindFile(path, this.disk, this.#files, () => this.checkLately());
+    this.damage = new KnownDamage(this, this.#problems);
     this.keyFiles = attestation === undefined ? new KeyFiles(this.#files) : undefined;
   }
 

@@ -1,6 +1,7 @@
 /** Slows work in the background down, so that a node hardly notices it. */
 import { performance } from "node:perf_hooks";
 import { setTimeout as delay } from "node:timers/promises";
+import { errorCode } from "@sealane/wire";
 
 /** A node that starts has more urgent work, and a short program has ended by then. */
 const FIRST_PAUSE_MS = 1_000;
@@ -14,10 +15,23 @@ export type Paced = <T>(read: () => Promise<T>) => Promise<T>;
 export function pacer(signal: AbortSignal): Paced {
   let resumedMs: number | undefined;
   return async (read) => {
-    const pauseMs = resumedMs === undefined ? FIRST_PAUSE_MS : PAUSE_FACTOR * (performance.now() - resumedMs);
-    await delay(Math.min(pauseMs, FIRST_PAUSE_MS), undefined, { signal, ref: false });
-    const result = await read();
-    resumedMs = performance.now();
-    return result;
+    for (;;) {
+      const pauseMs = resumedMs === undefined ? FIRST_PAUSE_MS : PAUSE_FACTOR * (performance.now() - resumedMs);
+      await delay(Math.min(pauseMs, FIRST_PAUSE_MS), undefined, { signal, ref: false });
+      try {
+        const result = await read();
+        resumedMs = performance.now();
+        return result;
+      } catch (error) {
+        if (!lacksDescriptors(error)) throw error;
+      }
+    }
   };
+}
+
+/** Such a failure says nothing about the file, so the read is repeated. */
+function lacksDescriptors(error: unknown): boolean {
+  return (
+    error instanceof Error && (["EMFILE", "ENFILE"].includes(errorCode(error) ?? "") || lacksDescriptors(error.cause))
+  );
 }

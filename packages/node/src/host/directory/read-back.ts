@@ -110,6 +110,14 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     }
     const replay = restart.begin();
     const start = replay.state.ledger.lastSeqno;
+    const older: Unread | undefined =
+      used && purpose === "resume" && firstSeqno <= start && start <= lastSeqno
+        ? {
+            snapshot: used.name,
+            last: { seqno: start, hash: replay.state.ledger.leaf(start).slice() },
+            hasState: false,
+          }
+        : undefined;
     const { checkpoints } = replay.state;
     const keeper = checkpoints && pages && new CheckpointKeeper(checkpoints, pages);
     for await (const entry of found.entriesFrom(seqno(start + 1))) {
@@ -142,7 +150,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     }
     const { storage: ledger } = await found.open();
     if (lastSeqno < firstSeqno) ledger.startAfter(start);
-    return { replay, ledger, snapshots, unread: isAtCheckpoint ? unreadBefore(checkpoint, restart) : undefined };
+    return { replay, ledger, snapshots, unread: isAtCheckpoint ? unreadBefore(checkpoint, restart) : older };
   } catch (cause) {
     if (cause instanceof FaultError) throw asNodeError(cause);
     if (!(cause instanceof LedgerError)) throw cause;
@@ -164,7 +172,7 @@ export async function checkStartsFrom(
 }
 
 function unreadBefore({ seqno: at, owner }: Checkpoint, { candidates }: Restart<SnapshotName>): Unread {
-  return { snapshot: candidates[0], last: { seqno: at, hash: decodeCarried(owner).leaf } };
+  return { snapshot: candidates[0], last: { seqno: at, hash: decodeCarried(owner).leaf }, hasState: true };
 }
 
 /** @returns undefined if the file has no checkpoint, and a reason if it cannot be used. */

@@ -2,7 +2,7 @@
  * Checks in the background what a start from a checkpoint has not read: the newest snapshot, and
  * the entries from there to the checkpoint. The page file would otherwise hide damage in them until
  * the day on which it has to be built again. Last come the older entries, which proofs and late
- * nodes need.
+ * nodes need. After a start from a snapshot, only those are left to check.
  *
  * A node that finds damage says so and continues, because its state may be the last good copy.
  * If it is alone, it also takes a snapshot of that state.
@@ -16,7 +16,7 @@ import type { Leaf } from "@sealane/ledger/backup";
 import { type FileLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { EarlierChunk } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
-import { seqno } from "@sealane/wire";
+import { errorCode, seqno } from "@sealane/wire";
 import { type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
 import { type Paced, pacer } from "./pace.js";
@@ -34,8 +34,10 @@ export const VERIFY_OLDER = "verify its older entries";
 export interface Unread {
   /** Undefined if the state rests on the ledger from its first entry. */
   readonly snapshot: SnapshotName | undefined;
-  /** The signature entry of the checkpoint. It vouches for all entries before it. */
+  /** The signature entry at which it began. It vouches for all entries before it. */
   readonly last: Leaf;
+  /** False if the start has built the state, and so has skipped only the older entries. */
+  readonly hasState: boolean;
 }
 
 export interface Scrubbed {
@@ -61,7 +63,7 @@ export interface ScrubFailure {
  */
 export async function* scrub(
   files: Scrubbed,
-  { snapshot, last }: Unread,
+  { snapshot, last, hasState }: Unread,
   random: () => number,
   signal: AbortSignal,
 ): AsyncGenerator<ScrubFailure, void, undefined> {
@@ -76,7 +78,7 @@ export async function* scrub(
   }
   const checks = Object.entries({
     async snapshot(): Promise<void> {
-      if (snapshot !== undefined) await checkSnapshot(files, snapshot, paced);
+      if (snapshot !== undefined && hasState) await checkSnapshot(files, snapshot, paced);
     },
     async entries(): Promise<void> {
       earliest = await checkRange(first, last);
@@ -126,11 +128,17 @@ async function checkEntries(
   const chain = new EarlierChunk(suite, first, last);
   let signature: Leaf | undefined;
   let next = first;
+  let lastSignature = first;
+  const probe = (bytesMax: number) => ledger.probe(seqno(next), seqno(last.seqno), bytesMax);
   try {
     while (next <= last.seqno) {
-      for (const bytes of await paced(() => ledger.probe(seqno(next), seqno(last.seqno), READ_BYTES))) {
+      // A read can span several files. Single entries show which of them has failed.
+      for (const bytes of await paced(() => probe(READ_BYTES).catch(() => probe(1)))) {
         const entry = chain.add(bytes);
-        if (entry.signature !== undefined) signature ??= { seqno: next, hash: entry.leaf };
+        if (entry.signature !== undefined) {
+          signature ??= { seqno: next, hash: entry.leaf };
+          lastSignature = next;
+        }
         next += 1;
       }
     }
@@ -138,7 +146,10 @@ async function checkEntries(
     return signature;
   } catch (error) {
     if (next < ledger.firstSeqno) return undefined;
-    throw damaged(ledger.filesAfter(Math.min(next, last.seqno) - 1)[0]?.path ?? "its ledger", error);
+    // A signature lists the one before it, which may end another file. Either can be the bad one.
+    const suspects = [...(errorCode(error) === "bad-tree" ? [lastSignature] : []), Math.min(next, last.seqno)];
+    const paths = new Set(suspects.map((at) => ledger.filesAfter(at - 1)[0]?.path ?? "its ledger"));
+    throw damaged([...paths].join(" or "), error);
   }
 }
 

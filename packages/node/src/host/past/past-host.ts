@@ -15,6 +15,7 @@ import { unlessLostPage } from "../directory/page-storage.js";
 import type { Asker } from "../joining/node-client.js";
 import { BehindNote } from "./behind-note.js";
 import { HeldFiles, type PastSite } from "./held-files.js";
+import { draftChunk } from "./keep-chunk.js";
 import { PastClient } from "./past-client.js";
 
 /** How often the node looks whether chunks were archived, in ms. */
@@ -69,10 +70,12 @@ export class PastHost {
     await this.#fetching;
     await this.#restoring;
     await this.#behind.stop(this.#host.core).catch(unlessLostPage);
+    await this.#syncDamage();
   }
 
   look(): Promise<void> {
     this.#looking ??= (async () => {
+      await this.#syncDamage();
       await this.files.follow();
       if (!this.#isFetching) this.#restoring = this.#site.problems.watch(RESTORE, this.#restoreAside());
       await this.#restoring;
@@ -133,7 +136,6 @@ export class PastHost {
     const folder = files.wanted?.last === last ? files.wanted.folder : undefined;
     if (folder === undefined) return;
     const isStillWanted = (): Promise<boolean> => this.#isWanted(last, folder);
-    const { draftChunk } = await import("./keep-chunk.js"); // An embedded ledger never needs it.
     const leaf = await files.leafBefore(last + 1);
     const draft = await this.client.chunk(apiAddress, last, (download) =>
       draftChunk(dataDir.disk, folder, keys.id, download, leaf),
@@ -167,6 +169,16 @@ export class PastHost {
       if (await this.#isWanted(chunk.last, dataDir.ledgerPath)) this.#ledger.prepend(chunk);
       else await aside.setAside(chunk);
     }
+  }
+
+  /** The core finds damage when it reads, and `ledger archive` when it moves a chunk. */
+  async #syncDamage(): Promise<void> {
+    const { dataDir } = this.#site;
+    const coreKnows = unlessThrown(LostPageError, () => this.#host.core.vitals.hasScrubFailed) === true;
+    dataDir.damage.isKnown ||= coreKnows;
+    await dataDir.damage.sync();
+    if (dataDir.damage.isKnown && !coreKnows && !this.#isStopped)
+      this.#host.handle({ type: "files-damaged", isOfState: false });
   }
 
   async #isWanted(last: number, folder: string): Promise<boolean> {

@@ -36,7 +36,7 @@ export interface Beginning {
   readonly start: Start;
   readonly ledger: FileLedger;
   readonly snapshots: SnapshotStore;
-  /** Set after a start from a checkpoint. */
+  /** Set after a start from a checkpoint or a snapshot. */
   readonly unread?: Unread | undefined;
   readonly core: NodeCore;
   readonly state: NodeState;

@@ -8,7 +8,8 @@ import type { Liveness } from "./living-majority.js";
 /**
  * A node that is silent can always be removed: it may be dead, and then it endangers the majority.
  * Its disk stays as it is. That is also the way to give entries up on purpose.
- * @throws RequestError `overloaded`, because the other nodes are fetching those entries.
+ * @throws RequestError `overloaded`, because the other nodes are fetching those entries, or need
+ * a repair.
  */
 export function assertNotLastHolder(
   id: NodeId,
@@ -32,7 +33,10 @@ export function assertNotLastHolder(
   const otherWay = "To remove it all the same, stop it first.";
   if (firstHeld(past, id) !== 1 && answering.some((node) => node.id !== id && node.holds?.damaged)) {
     const what = "Another node has a damaged file, and this one may have the last good copy";
-    throw new RequestError("overloaded", `${what}. Repair that node, and vote again. ${otherWay}`);
+    throw new RequestError(
+      "overloaded",
+      `${what}. Vote again when "sealane status" shows another whole node. ${otherWay}`,
+    );
   }
   const what =
     only === undefined
