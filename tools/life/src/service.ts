@@ -123,8 +123,12 @@ export class Service {
     });
   }
 
+  /** No step of a life damages a file, so a report of damage would be a false alarm. */
   untilWhole(node: NodeNumber): Promise<void> {
-    return this.until(`node ${node} holds the whole ledger`, async () => (await this.holdingOf(node))?.first === 1);
+    return this.until(`node ${node} holds the whole ledger, and reports no damage`, async () => {
+      const holding = await this.holdingOf(node);
+      return holding?.first === 1 && holding.damaged !== true;
+    });
   }
 
   async holdingOf(node: NodeNumber): Promise<Holding | undefined> {
