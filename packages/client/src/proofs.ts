@@ -90,7 +90,7 @@ export interface ConfirmOptions extends CallOptions {
 }
 
 /** What `verify` of `@sealane/verify` takes besides the service and its history. */
-export type Demands = Pick<VerifyOptions, "asked" | "level" | "witnesses" | "isKnownViewer">;
+export type Demands = Pick<VerifyOptions, "asked" | "level" | "acceptedRecoveries" | "witnesses" | "isKnownViewer">;
 
 export interface ExportPage<Facts = ExportFacts> {
   /** JSON, for `ExportCheck` or an auditor's file. */
@@ -244,12 +244,12 @@ export class Proofs {
    */
   async verify(
     file: Uint8Array | string,
-    { asked, level, witnesses, isKnownViewer, ...options }: ConfirmOptions & Demands = {},
+    { asked, level, acceptedRecoveries, witnesses, isKnownViewer, ...options }: ConfirmOptions & Demands = {},
   ): Promise<Verdict<ProofKind>> {
-    const known = { asked: ANY, level: ANY, witnesses: ANY, isKnownViewer: ANY, endpoint: ANY, ...OF_A_CALL };
-    warnOfUnknown("verify", options, known);
+    const known = { asked: ANY, level: ANY, acceptedRecoveries: ANY, witnesses: ANY, isKnownViewer: ANY };
+    warnOfUnknown("verify", options, { ...known, endpoint: ANY, ...OF_A_CALL });
     const kinds = ["proof", "audit-file", "state-file"] as const;
-    const demands = { kinds, asked, level, witnesses, isKnownViewer, now: Date.now() };
+    const demands = { kinds, asked, level, acceptedRecoveries, witnesses, isKnownViewer, now: Date.now() };
     const part = await anchoredPart(file).catch(unlessRefusal);
     if (part === undefined || anchorOf(part) === undefined) return verify(file, { ...this.#trust, ...demands });
     let verdict: Verdict<ProofKind> | undefined;

@@ -1,5 +1,6 @@
 /** Makes sure that neither a typo nor the kind of a file lets a demand go unchecked. */
 import { fieldsOf } from "@sealane/wire";
+import { readTxId } from "./cose/tx-id-text.js";
 import { KIND_NAMES, type Kind } from "./kinds.js";
 import { LEVELS } from "./level.js";
 import { ReceiptError } from "./receipt/errors.js";
@@ -17,6 +18,10 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   kinds: ["a list of kinds", (list) => Array.isArray(list) && list.every((kind) => Object.hasOwn(KIND_NAMES, kind))],
   asked: ["{ map?, key?, prefix?, log?, table?, since?, until?, at? }, with times in ms", isAsked],
   level: [`one of ${LEVELS.join(", ")}`, (value) => LEVELS.some((level) => level === value)],
+  acceptedRecoveries: [
+    'a list of transactions, such as ["3.17"]',
+    (list) => Array.isArray(list) && list.every((id) => typeof id === "string" && readTxId(id) !== undefined),
+  ],
   isKnownViewer: ["a function", isFunction],
   claims: ["bytes", ArrayBuffer.isView, ["receipt", "witness-proof"]],
   record: ["bytes or a function", (value) => ArrayBuffer.isView(value) || isFunction(value), ["receipt", "proof"]],

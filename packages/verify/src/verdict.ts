@@ -28,6 +28,11 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
   readonly asked?: Asked | undefined;
   /** Demands that every part of the file reaches this level. */
   readonly level?: Level | undefined;
+  /**
+   * The recoveries or restores that you know of, each by its transaction, such as "3.17". They no
+   * longer make a file `limited`, and the title still names them.
+   */
+  readonly acceptedRecoveries?: readonly string[] | undefined;
   /** Demands a known page in an auditor's file, as by `isOwnViewer` of `@sealane/receipt`. */
   readonly isKnownViewer?: ((viewer: string) => boolean) | undefined;
   /** Demands the level `witnessed`. A file without a checkpoint needs the published `log` too. */

@@ -147,6 +147,7 @@ async function judge(found: Found, salt: Uint8Array | undefined, checks: Checks)
     witnessed,
     isLogAsked,
     now: checks.now,
+    acceptedRecoveries: checks.acceptedRecoveries,
     limits,
     dated,
   });

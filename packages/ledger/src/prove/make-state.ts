@@ -71,7 +71,8 @@ interface Progress {
  */
 export function* makeStatePage(prover: Prover, question: StateQuestion): Making<string | Draft> {
   const { map, prefix, at, cursor, state } = question;
-  const period = { since: at, until: at + 1, firstStamp: firstStamp(state) };
+  // Each earlier recovery may have lost the last value of some key.
+  const period = { since: 0, until: at + 1, firstStamp: firstStamp(state) };
   assert(period.firstStamp !== undefined && (lastTime(state) ?? 0) > at, "the ledger has a stamp after the time");
   const name = JSON.stringify([STATE_FORMAT, map, hex(prefix), at]);
   const progress =

@@ -10,11 +10,9 @@ import { type Checked, describeExport, describeProof, describeState, FORMER_KEY,
 import { withTimestamps } from "./timestamps.js";
 import { type Description, holds, iso, limit, type Part } from "./words.js";
 
-export interface Circumstances {
+export interface Circumstances extends Omit<Checked, "isWitnessed"> {
   readonly witnessed: WitnessedCheckpoint | undefined;
   readonly dated?: Dated | undefined;
-  readonly isLogAsked: boolean;
-  readonly now?: number | undefined;
   /** What else was not checked. */
   readonly limits: readonly Part[];
 }
@@ -22,11 +20,11 @@ export interface Circumstances {
 /** `isWhole` decides whether a verdict is `proven` or `limited`. The last part names the level. */
 export function describeFinding(
   finding: Finding,
-  { witnessed, dated, isLogAsked, now, limits }: Circumstances,
+  { witnessed, dated, limits, ...checked }: Circumstances,
 ): Description & { readonly level: Level } {
   const isWitnessed = witnessed?.quorumTime !== undefined;
   const level = levelOf(finding, isWitnessed);
-  const alone = describeAlone(finding, level, { isWitnessed, isLogAsked, now });
+  const alone = describeAlone(finding, level, { ...checked, isWitnessed });
   const own = dated === undefined ? alone : withTimestamps(alone, dated);
   const parts = [...own.parts.filter(({ text }) => text !== levelPart(level).text), ...limits];
   if (witnessed !== undefined) {

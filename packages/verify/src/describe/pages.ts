@@ -27,6 +27,8 @@ export interface Checked {
   readonly isLogAsked?: boolean;
   /** The reader's time, in ms since 1970. */
   readonly now?: number | undefined;
+  /** The transactions of the recoveries that the reader knows of. */
+  readonly acceptedRecoveries?: readonly string[] | undefined;
 }
 
 /** The clock of a reader may be this far behind (docs/spec/proofs.md §9). */
@@ -70,7 +72,7 @@ export function describeProof(facts: ProofFacts, checked: Checked = {}): Descrip
   // Nothing can come between a transaction and itself.
   const isAtChange = at !== undefined && "txId" in at && at.txId.seqno === change?.txId.seqno;
   if (!isAtChange) parts.push(vouching(facts, `the key had no ${last ? "later " : ""}change until ${then}`));
-  if (facts.recoveries?.length) title += `, but a recovery may have lost ${last ? "a later change" : "one"}`;
+  if (hasOpenRecovery(facts, checked)) title += `, but a recovery may have lost ${last ? "a later change" : "one"}`;
   else if (!last && !isSound(facts, checked)) title = `Nothing shows that the key had no change until ${then}`;
   return ended(facts, checked, { title, isWhole: true, fields, parts });
 }
@@ -105,7 +107,7 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
   let state = isOver ? "is complete" : "is complete so far";
   if (hasOlder || !isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
-  else if (facts.recoveries?.length) state = "may lack changes that a recovery has lost";
+  else if (hasOpenRecovery(facts, checked)) state = "may lack changes that a recovery has lost";
   else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
   else if (levelOfPages(facts, checked.isWitnessed === true) === "unconfirmed") state = "may not be complete";
   let title = `${log?.subject ?? "The period"} ${log?.state ?? state}: ${log?.count ?? counted(changes, "change") + withPrefix(prefix)}`;
@@ -134,7 +136,7 @@ export function describeState(facts: StateFacts, checked: Checked = {}): Descrip
   let state = "is complete";
   if (older > 0) state = "is not complete";
   else if (!isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
-  else if (facts.recoveries?.length) state = "may lack changes that a recovery has lost";
+  else if (hasOpenRecovery(facts, checked)) state = "may lack changes that a recovery has lost";
   const title = `The state at ${iso(at)} ${state}: ${counted(keys, "key")}${prefix.length > 0 ? ` with the prefix ${named(prefix)}` : ""}`;
   return ended(facts, checked, { title, isWhole: true, fields, parts });
 }
@@ -155,9 +157,11 @@ function ended(facts: PagedFacts, checked: Checked, { title, isWhole, fields, pa
   const isByLedger = level === "recorded" && !facts.isSelfContained;
   const ending = isByLedger ? "recorded in the ledger that you gave" : ENDINGS[level];
   const ahead = timeAhead(facts, checked);
+  const isOpen = hasOpenRecovery(facts, checked);
+  const accepted = isOpen ? "" : exceptLostIn(recoveries);
   return {
-    title: `${title}${ahead ? ", but the ledger's time is ahead" : ""} (${ending}${reasons.size > 0 && level !== "unconfirmed" ? ", but your check of it got no answer" : ""})`,
-    isWhole: isWhole && level !== "unconfirmed" && recoveries.length === 0 && reasons.size === 0 && !ahead,
+    title: `${title}${accepted}${ahead ? ", but the ledger's time is ahead" : ""} (${ending}${reasons.size > 0 && level !== "unconfirmed" ? ", but your check of it got no answer" : ""})`,
+    isWhole: isWhole && level !== "unconfirmed" && !isOpen && reasons.size === 0 && !ahead,
     level,
     fields: [...fields, field(issued, iso(issuedAt))],
     parts: [
@@ -200,6 +204,16 @@ function sideWords(side: SidePart | undefined, { standing }: PagedFacts, { isWit
 
 function isSound({ basis, standing, isSelfContained }: PagedFacts, { isWitnessed }: Checked): boolean {
   return isVouched(basis) && (standing !== "former" || (isWitnessed === true && isSelfContained === true));
+}
+
+function hasOpenRecovery({ recoveries = [] }: PagedFacts, { acceptedRecoveries = [] }: Checked): boolean {
+  return recoveries.some(({ txId }) => !acceptedRecoveries.includes(formatTxId(txId)));
+}
+
+function exceptLostIn(accepted: readonly Recovery[]): string {
+  if (accepted.length === 0) return "";
+  const names = accepted.map(({ txId }) => formatTxId(txId)).join(", ");
+  return `, apart from what the accepted ${accepted.length > 1 ? "recoveries" : "recovery"} ${names} may have lost`;
 }
 
 /** Anyone can remove a recovery from a file that the current key has not signed. */
