@@ -48,8 +48,8 @@ USER_RECORDS_MAX = 100_000  # They all stay in memory (P 5.8).
 DATA_START = "<div hidden><plaintext>"
 RECOVERIES_MAP = "public:sealane.service.former"
 FACT_NAMES = """map key prefix log table since until at change changes keys events txId origin size root standing
-issuedAt viewer"""
-ROW_NAMES = "time txId caller user key value number state event"
+issuedAt viewer keyCodecs decoded"""
+ROW_NAMES = "time txId caller user key value decoded number state event"
 OTHER_KEY = "another key has signed it. If the service has changed its key, add --with"
 USERS_MAP = "public:sealane.gov.users"
 
@@ -212,6 +212,11 @@ def unique_members(pairs):
     return dict(pairs)
 
 
+def key_codec(value):
+    need(value in (None, "plain") or form_of(value) == value, "a codec is unknown")
+    return value
+
+
 # These are the shapes of P 4.
 HIDDEN = {"salt?": salt, "is?": content, "digest?": digest}
 RANGE = {"count": number, "first": number, "before": [digest], "after": [digest]}
@@ -229,7 +234,7 @@ COMMON = {
     "statement?": {**ENTRY, "time": time, "salt": salt, "text": text},
     "root?": {"hashes": [digest], "receipt": text, "txId?": tx_id},
     "recoveries?": {"shown": [RECOVERY], "hashes": [digest]},
-    "issuedAt": time, "last": tx_id, "service?": from_base64, "signature?": from_base64,
+    "keyCodecs?": [key_codec], "issuedAt": time, "last": tx_id, "service?": from_base64, "signature?": from_base64,
 }
 PAGING = {"cursor?": text, "next?": text}
 PAGES = {
@@ -239,7 +244,8 @@ PAGES = {
     "state": {"format": text, "map": text, "prefix": content, "at": time, **PAGING, **COMMON},
 }
 VERSIONS = {"sealane/proof/1": 1, "sealane/proof/2": 2, "sealane/export/1": 1,
-            "sealane/export/2": 2, "sealane/state/1": 2}
+            "sealane/export/2": 2, "sealane/state/1": 2,
+            "sealane/proof/3": 3, "sealane/export/3": 3, "sealane/state/2": 3}
 
 
 def parse_cbor(data):
@@ -691,6 +697,7 @@ class Pages:
         need(version and given["format"].split("/")[1] == self.kind, f"a page is not of this {self.kind}")
         page, before = read(given, PAGES[self.kind]), self.page
         self.page, self.first, self.leaves = page, self.first or page, {}
+        need((version == 3) == (page.keyCodecs is not None), "a member does not fit the version")
         self.check_signature(given, version)
         if self.kind != "proof":
             need(not self.is_done and page.cursor == (before and before.next), "a page is missing or repeated")
@@ -703,7 +710,7 @@ class Pages:
             need(self.kind != "proof" and not page.statement and not page.recoveries, "the root is missing")
         else:
             is_newer = page.statement or page.recoveries or page.root.txId
-            need(version == 2 or not is_newer, "a member does not fit the version")
+            need(version > 1 or not is_newer, "a member does not fit the version")
             self.close()
         if self.checkpoint is not None:
             self.checkpoint.check_path(self.leaves, path)
@@ -711,11 +718,11 @@ class Pages:
 
     def check_signature(self, given, version):
         page = self.page
-        if page.service is None and page.signature is None and version == 2 and self.trust:
+        if page.service is None and page.signature is None and version > 1 and self.trust:
             return  # An unsigned page is nobody's word (P 5.4).
         need(page.service and page.signature, "a page lacks its signature")
         rest = {name: value for name, value in given.items() if name != "signature"}
-        signed = canonical(rest) if version == 2 else canonical(in_order(rest, PAGES[self.kind]), False)
+        signed = canonical(rest) if version > 1 else canonical(in_order(rest, PAGES[self.kind]), False)
         check_signature(page.service, page.signature, signed, "a page")
 
     def add_leaf(self, tree, entry, nonce):
@@ -791,6 +798,8 @@ class Pages:
             "salt": to_base64(salt(parse_json(statement.text)["salt"])),
             "recoveries": [each.txId.seqno for each in self.recoveries], **facts,
         }
+        if self.page.keyCodecs is not None:
+            expected.update(format="sealane/statement/2", keyCodecs=self.page.keyCodecs)
         need(canonical(expected) == statement.text.encode(), "the ledger holds another statement")
         if "until" in facts:
             need(statement.time >= time(facts["until"]), "the statement is older than its subject")
@@ -803,7 +812,7 @@ class Pages:
         page = self.page
         return Record(
             map=page.map, service=page.service, standing=self.standing, issuedAt=page.issuedAt,
-            signedAt=getattr(page, "signedAt", page.issuedAt),
+            signedAt=getattr(page, "signedAt", page.issuedAt), keyCodecs=page.keyCodecs,
             recoveries=self.recoveries, lacks_no_change=bool(page.statement or is_linked),
             is_self_contained=bool(page.statement or (is_linked and has_one_view and not self.recoveries)),
             **own,
@@ -819,8 +828,17 @@ def opened(given):
 def row_of(transaction, change):
     stamp = transaction.stamp
     caller = opened(stamp.caller)
-    return Record(txId=transaction.txId, time=stamp.time, caller=None if caller is None else caller.decode(),
-                  key=change.key, value=opened(change.value))
+    row = Record(txId=transaction.txId, time=stamp.time, caller=None if caller is None else caller.decode(),
+                 key=change.key, value=opened(change.value), codec=unnamed_codec(change.key))
+    if stamp.codecs is not None:
+        record = attempt(lambda: dict(json.loads(stamp.codecs.record))) or {}
+        row.codec = form_of(record.get("removed" if row.value is None else "key"))
+        row.decoded = {"key": decoded(row.key, row.codec)}
+        if row.value is not None:
+            row.decoded["value"] = decoded(row.value, form_of(record.get("value")))
+            if (row.codec, record.get("value")) == ("text", "json"):
+                row.codec = "plain"
+    return row
 
 
 def encloses(before, after):
@@ -957,7 +975,210 @@ class State(Pages):
         self.check_statement("state", prefix=to_base64(page.prefix), until=iso(page.at + 1), keys=self.keys,
                              older=older, digest=to_base64(self.digest))
         return self.facts(False, False, kind="state-file", prefix=page.prefix, at=page.at, keys=self.keys,
-                          has_older=older > 0, is_over=True)
+                          has_older=older > 0, is_over=True,
+                          may_omit_recoveries=page.keyCodecs is None and page.statement.txId.view != 2)
+
+
+# Keys as people type them (P 1.1, P 5.9)
+
+DOUBTS = {
+    "foreign": "The codec that the keys of this map had then never writes these bytes.",
+    "mixed": "The keys of this map had several codecs in that time, so the same key may have had another form.",
+    "unknown": "The file does not name the codec of this map's keys, so your key may have had another form.",
+}
+NUMBER = re.compile(r"(?!-0$|-?0\.0{6})-?\d+(\.\d*[1-9])?"
+                    r"|-?[1-9](\.\d*[1-9])?e(-([7-9]|[1-9]\d+)|\+(2[1-9]|[3-9]\d|[1-9]\d\d))")
+
+
+def attempt(work, *arguments):
+    try:
+        return work(*arguments)
+    except (Refused, *MALFORMED):
+        return None
+
+
+def quoted(given):
+    written = json.dumps(given, ensure_ascii=False)
+    return re.sub("[\ud800-\udfff]", lambda half: f"\\u{ord(half[0]):04x}", written)
+
+
+def form_of(given, depth=0):
+    if isinstance(given, list):
+        return [form_of(each, depth + 1) for each in given] if depth < 8 else None
+    return given if given in ("text", "json", "u64", "integer", "bytes") else None
+
+
+def unnamed_codec(key):
+    return "plain" if 0 not in key and attempt(key.decode) is not None else None
+
+
+def parts_of(data):
+    *parts, rest = data.split(b"\0\1")
+    need(not rest and not any(re.search(b"\0(?!\2)", each) for each in parts), "these bytes are no tuple")
+    return [each.replace(b"\0\2", b"\0") for each in parts]
+
+
+def joined(parts):
+    return b"".join(each.replace(b"\0", b"\0\2") + b"\0\1" for each in parts)
+
+
+def decoded(data, form):
+    """Bytes that the codec would not have written stay bytes."""
+    def as_json(part, inner):
+        kind, own = decoded(part, inner).values()
+        return f'{{"hex":"{own}"}}' if kind == "hex" else quoted(own) if kind == "text" and inner != "json" else own
+
+    def decode():
+        if isinstance(form, list):
+            need(len(parts_of(data)) == len(form), "it has other parts")
+            return "tuple", f"[{','.join(map(as_json, parts_of(data), form))}]"
+        if form in ("u64", "integer"):
+            value = int.from_bytes(data, "little") if form == "u64" else int.from_bytes(data[1:], "big")
+            if form == "integer" and data[0] < 128:
+                value -= 256 ** (len(data) - 1) - 1
+            need(encoded(Record(digits=str(value)), form) == data, "it has another spelling")
+            return "number", str(value)
+        own = data.decode()
+        need(form != "bytes" and (form or not re.search(r"(?![\t\r\n])[\x00-\x1f\x7f-\x9f]", own)), "it is no text")
+        if form == "json":
+            typed_json(own)
+        return "text", own
+
+    return dict(zip(("type", "text"), attempt(decode) or ("hex", data.hex())))
+
+
+def typed_json(given):
+    """Each number keeps its digits."""
+    def kept(digits):
+        return Record(digits=re.sub(r"(\.\d*[1-9])0+$|\.0+$", r"\1", digits))
+
+    return json.loads(given, parse_int=kept, parse_float=kept, parse_constant=int)
+
+
+def normal_json(value):
+    if isinstance(value, Record):
+        need(NUMBER.fullmatch(value.digits), "a number has another spelling")
+        return value.digits
+    if isinstance(value, list):
+        return f"[{','.join(map(normal_json, value))}]"
+    if not isinstance(value, dict):
+        return quoted(value)
+    names = sorted(value, key=lambda name: name.encode("utf-16-be", "surrogatepass"))
+    return "{" + ",".join(f"{quoted(name)}:{normal_json(value[name])}" for name in names) + "}"
+
+
+def bytes_in_hex(given):
+    found = re.fullmatch(r'\{"hex":"((?:[0-9a-f]{2})*)"\}', given)
+    return found and bytes.fromhex(found[1])
+
+
+def encoded(value, form):
+    if isinstance(form, list):
+        need(isinstance(value, list) and len(value) == len(form), "it has other parts")
+        return joined(map(encoded, value, form))
+    if form == "json":
+        return normal_json(value).encode()
+    if form in ("u64", "integer"):
+        whole = int(normal_json(value))
+        digits = number(abs(whole)).to_bytes(8, "big").lstrip(b"\0")
+        if form == "u64":
+            return struct.pack("<Q", whole)
+        return bytes([128 + len(digits), *digits] if whole >= 0 else [127 - len(digits), *(255 - d for d in digits)])
+    is_text = form == "text" or (form is None and isinstance(value, str))
+    return text(value).encode() if is_text else bytes(bytes_in_hex(normal_json(value)))
+
+
+def key_bytes(given, codec):
+    if codec in (None, "bytes") and bytes_in_hex(given) is not None:
+        return bytes_in_hex(given)
+    if codec in (None, "plain") or (codec == "text" and not re.fullmatch('".*"', given, re.S)):
+        return given.encode()
+    if codec == "bytes":
+        return bytes.fromhex(re.fullmatch("(?:0x)?([0-9a-f]*)", given.lower())[1])
+    return encoded(typed_json(given), codec)
+
+
+def prefix_bytes(given, codec):
+    if given == "" or codec == "text":
+        return given.encode()
+    if codec == "json":
+        wholes = [given + end for end in ('"', "]", '"]', "0]", "}", '"}', "0}")]
+        if any(stands_for(each, codec, "key", each.encode()) for each in wholes):
+            return given.encode()
+        need(not re.match(r"\s*[\[{]", given), "no longer key begins so")
+    if not isinstance(codec, list):
+        return key_bytes(given, codec)
+    if not re.match(r"\s*\[", given):
+        return joined([prefix_bytes(given, codec[0])])[:-2]
+    return encoded(typed_json(given), codec[:len(typed_json(given))])
+
+
+def stands_for(given, codec, part, data):
+    return attempt(key_bytes if part == "key" else prefix_bytes, given, codec) == data
+
+
+def typed_text(data, codec, part):
+    """Returns what a reader types for these bytes, or None if the codec would not write them."""
+    own = decoded(data, "text")["text"]
+    candidates = [own, quoted(own), decoded(data, codec)["text"]]
+    if codec == "bytes":
+        candidates = [f"0x{data.hex()}"]
+    elif isinstance(codec, list) and codec:
+        first = decoded((attempt(parts_of, data + b"\0\1") or [data])[0], codec[0])
+        candidates[:0] = decoded(data, codec[:len(attempt(parts_of, data) or codec)])["text"], first["text"]
+    return next((each for each in candidates if stands_for(each, codec, part, data)), None)
+
+
+def looks_like_text(data, codec):
+    if isinstance(codec, list):
+        return any(map(looks_like_text, attempt(parts_of, data) or [data], codec))
+    return codec is None and decoded(data, None)["type"] == "text"
+
+
+def doubt_of(data, forms, part):
+    if not forms or (part == "prefix" and not data):
+        return None
+    if None in forms and len(forms) > 1:
+        return "mixed"
+    if any(looks_like_text(data, each) for each in forms):
+        return "unknown"
+    texts = {typed_text(data, each, part) for each in forms} - {None}
+    if None in forms or any(all(stands_for(given, each, part, data) for each in forms) for given in texts):
+        return None
+    return "mixed" if texts else "foreign" if part == "key" or looks_like_text(data, None) else None
+
+
+def reading_of(facts, part, is_empty, row=None):
+    """Decides under which codecs the key or the prefix of a file is read."""
+    data, named = getattr(facts, part), facts.keyCodecs
+    reading = Record(part=part, data=data, is_empty=is_empty, doubt=None,
+                     codecs=[row.codec if row else unnamed_codec(data)])
+    if row and row.value is not None and (named is None or row.codec in named or None in named):
+        return reading
+    if row and (named == reading.codecs or (named is None and not (row.caller or "").startswith("migration\t"))):
+        return reading
+    has_keys = part == "prefix" and not is_empty
+    if named is not None or not (facts.map == "records" or has_keys):
+        reading.codecs = [None] if named is None else named
+    doubt = doubt_of(data, reading.codecs, part)
+    reading.doubt = None if has_keys and doubt != "mixed" else doubt
+    return reading
+
+
+def asked_bytes(reading, given):
+    is_key = reading.codecs and all(each in ("plain", "text", "json") for each in reading.codecs)
+    return None if is_key else bytes_in_hex(given)
+
+
+def fits(reading, given):
+    data, forms = reading.data, reading.codecs
+    if asked_bytes(reading, given) is not None:
+        return asked_bytes(reading, given) == data
+    if not forms and given and not looks_like_text(data, None):
+        return True  # A map that never had an entry lacks every key.
+    if not reading.is_empty and "json" in forms and given.encode() == data:
+        return True
+    return any(stands_for(given, each, reading.part, data) for each in forms or ["plain", "json"])
 
 
 # Kinds of file. Each function returns the facts with their level (P 9).
@@ -1033,6 +1254,8 @@ def check_bundle(given, trust, policy):
         facts.level = weakest(facts.level, side_level(facts, callers, callers.lacks_no_change, is_witnessed))
         row.user = user_of(callers.row if callers.row and callers.row.txId != row.txId else None)
     facts.has_salt, facts.has_timestamps = bundle.salt is not None, bundle.timestamps is not None
+    facts.reading = reading_of(facts, "key", row is None, row)
+    facts.decoded = {"key": decoded(facts.key, form_of((facts.reading.codecs or [None])[-1]))}
     facts.change = row and shown(row, ROW_NAMES)
     return facts
 
@@ -1112,15 +1335,24 @@ def check_changes(file, trust, is_witnessed, on_row, has_callers):
             seqnos.append(row.txId.seqno)
             rows.append(row)
     first = file.take_page()
-    is_state = first[0].get("format") == "sealane/state/1"
+    is_state = first[0].get("format") in ("sealane/state/1", "sealane/state/2")
     pages = (State if is_state else Export)(trust, file.checkpoint)
+    of_values, of_removal = [], []
     for row in file.rows(pages, first):
+        codec = row.codec if hasattr(row, "decoded") else "plain"
+        if row.value is None:
+            of_removal = [row.codec]
+        elif codec not in of_values:
+            of_values.append(codec)
         if has_callers:
             seqnos, rows = records.get(row.caller, ([], []))
             earlier = bisect_left(seqnos, row.txId.seqno)
             row.user = user_of(rows[earlier - 1] if earlier else None)
         on_row(row)
-    facts = pages.end()
+    facts, seen = pages.end(), of_values or of_removal
+    if facts.keyCodecs is None and facts.prefix and seen not in ([], ["plain"]):
+        facts.keyCodecs = seen
+    facts.reading = reading_of(facts, "prefix", not seen)
     facts.level = level_of(facts, is_witnessed)
     if has_callers:
         callers, end = users.end(), facts.at + 1 if is_state else facts.until
@@ -1383,14 +1615,27 @@ def check_question(facts, asked):
         asked = {"prefix": b"", **asked}
     if asked and hasattr(facts, "table"):
         asked = {"table": None, "key": None, **asked}
+    reading = getattr(facts, "reading", None)
+    if asked and reading and reading.is_empty and "map" not in asked:
+        need(facts.map == "records", f"it shows nothing of the map {quoted(facts.map)}. If you mean that map, give --map")
     for name, wanted in asked.items():
         is_answer = getattr(facts, name, None) in (wanted, f"public.{wanted}" if name == "table" else wanted)
         if name == "at" and facts.kind == "proof" and facts.at is None and isinstance(wanted, int):
-            is_answer = (facts.row.time if facts.row else 0) <= wanted < facts.issuedAt
+            # An absent key may have existed earlier under another codec.
+            since = facts.row.time if facts.row else facts.issuedAt if facts.keyCodecs else 0
+            is_answer = min(since, facts.issuedAt - 1) <= wanted < facts.issuedAt
+        if reading and name == reading.part:
+            need(reading.doubt != "foreign", f"the codec of that map never writes the bytes of its {name}")
+            is_answer = fits(reading, wanted.decode())
         need(is_answer, f"the file answers another question: its {name} is not the one that you gave")
 
 
-def limits_of(facts, asked):
+def recovery_text(recovery):
+    start, end = (iso(ms) if ms is not None else "an unknown time" for ms in (recovery.start, recovery.end))
+    return f"The recovery {recovery.txId.text} may have lost changes from {start} to {end}."
+
+
+def limits_of(facts, asked, accepted):
     """Returns what a genuine file leaves open. Only a file without limits is `proven`."""
     limits = []
     if getattr(facts, "has_older", False):
@@ -1400,9 +1645,10 @@ def limits_of(facts, asked):
     limits += map(visible, getattr(facts, "doubts", []))
     if facts.level == "unconfirmed":
         limits.append(LEVELS["unconfirmed"])
-    for each in getattr(facts, "recoveries", []):
-        start, end = (iso(ms) if ms is not None else "an unknown time" for ms in (each.start, each.end))
-        limits.append(f"The recovery {each.txId.text} may have lost changes from {start} to {end}.")
+    limits += [recovery_text(each) for each in getattr(facts, "recoveries", []) if each not in accepted]
+    reading = getattr(facts, "reading", None)
+    if reading and reading.doubt and asked_bytes(reading, asked.get(reading.part, b"").decode()) is None:
+        limits.append(DOUBTS[reading.doubt])
     if not getattr(facts, "is_over", True):
         limits.append("The period was not over when the file was made.")
     if hasattr(facts, "issuedAt"):
@@ -1415,6 +1661,19 @@ def limits_of(facts, asked):
     if getattr(facts, "needs_log", False) and "log" not in asked:
         limits.append("The file shows no event, and nothing signs the name of its log. Give --log.")
     return limits
+
+
+def title_of(facts, limits, accepted):
+    title = "The file is genuine"
+    if hasattr(facts, "reading") and (facts.map != "records" or facts.keyCodecs == []):
+        title = f"The file about the map {quoted(facts.map)} is genuine"
+        title += ", and that map never had an entry" if facts.keyCodecs == [] else ""
+    if limits:
+        title += ", but leaves something open"
+    elif getattr(facts, "may_omit_recoveries", False):
+        title += ", but its format names no earlier restore"
+    title += "".join(f", and spans the accepted recovery {each.txId.text}" for each in accepted)
+    return visible(f"{title} ({facts.level})")
 
 
 def notes_of(facts, policy):
@@ -1501,10 +1760,12 @@ def verdict_of(options, on_row):
     of_policy = policy and ("recorded" if policy.quorum == "none" else "witnessed")
     for demanded in filter(None, (options.level, of_policy)):
         need(rank(facts.level) >= rank(demanded), f"the file is only {facts.level}, and you demand {demanded}")
-    limits = limits_of(facts, asked)
+    accepted = [each for each in getattr(facts, "recoveries", []) if each.txId in options.accept_recovery]
+    limits = limits_of(facts, asked, accepted)
     return {"ok": not limits, "result": "limited" if limits else "proven", "level": facts.level, "kind": facts.kind,
             **shown(facts, FACT_NAMES), **({"fingerprint": " ".join(trust.keys)} if trust else {}),
-            "limits": limits, "notes": notes_of(facts, policy)}
+            "title": title_of(facts, limits, accepted), "limits": limits,
+            "notes": [*map(recovery_text, accepted), *notes_of(facts, policy)]}
 
 
 # Reading a malformed file ends in one of these. None of them can make a file pass.
@@ -1545,6 +1806,13 @@ def date_or_transaction(given):
     return tx_id(given) if re.fullmatch(r"[1-9][0-9]{0,14}\.[1-9][0-9]{0,14}", given) else date(given, DAY_MS - 1)
 
 
+def transactions(given):
+    try:
+        return [tx_id(each) for each in given.split(",")]
+    except Refused:
+        raise argparse.ArgumentTypeError("expected a transaction, such as 3.17") from None
+
+
 def parse_options(arguments):
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0], allow_abbrev=False)
     add = parser.add_argument
@@ -1564,9 +1832,19 @@ def parse_options(arguments):
     add("--to", dest="until", metavar="TIME", type=end_date,
         help="demand that the period ends with this day, or before this time")
     add("--at", type=date_or_transaction, help="demand this moment: a transaction, a time, or the end of a day")
+    add("--accept-recovery", metavar="TRANSACTION", type=transactions, action="extend", default=[],
+        help="accept a recovery or restore that you know of; the verdict still names it")
     add("--list", action="store_true", help="print each change, value or event of an auditor's file")
     add("--json", action="store_true", help="print the verdict as one line of JSON, and one more for each row")
     return parser.parse_args(arguments)
+
+
+def readable(members):
+    """Puts the keys and values, as their codecs read them, in the place of their bytes."""
+    own = {name: readable(value) if name == "change" and value else value for name, value in members.items()}
+    for name, each in own.pop("decoded", {}).items():
+        own[name] = {"text": str, "number": int}.get(each["type"], lambda given: {each["type"]: given})(each["text"])
+    return own
 
 
 def print_verdict(verdict, rows):
@@ -1574,17 +1852,16 @@ def print_verdict(verdict, rows):
         title = "The file is refused" if verdict["result"] == "refused" else "The file was not checked"
         print(visible(f"{title}: {verdict['reason']}."))
         return
-    title = "The file is genuine" if verdict["ok"] else "The file is genuine, but leaves something open"
-    print(f"{title} ({verdict['level']})")
-    for name, value in verdict.items():
-        if name not in ("ok", "limits", "notes") and value is not None:
+    print(verdict["title"])
+    for name, value in readable(verdict).items():
+        if name not in ("ok", "title", "limits", "notes") and value is not None:
             print(visible(f"  {name:<12}{json.dumps(value, ensure_ascii=False)}"))
     for limit in verdict["limits"] + verdict["notes"]:
         print(f"! {limit}")
     if verdict["level"] != "unconfirmed":
         print(LEVELS[verdict["level"]])
     for line in rows:
-        print(visible(json.dumps(json.loads(line), ensure_ascii=False)))
+        print(visible(json.dumps(readable(json.loads(line)), ensure_ascii=False)))
 
 
 def main(arguments):

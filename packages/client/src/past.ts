@@ -1,5 +1,6 @@
 /** What the questions about the past and its proofs have in common. */
 
+import { RECORDS_MAP } from "@sealane/verify/internal";
 import { type Moment, type ReceiptCrypto, webCrypto } from "@sealane/verify/parts";
 import { base64, equalBytes, errorCode, fieldsOf, formatTxId, parseTxId, utf8 } from "@sealane/wire";
 import { isDate } from "@sealane/wire/internal";
@@ -8,9 +9,6 @@ import { ClientError, malformed } from "./errors.js";
 import type { At, Subject, TrustOptions } from "./evidence-types.js";
 import type { CallRequest, Client } from "./interface.js";
 import { recordPath } from "./requests.js";
-
-/** The map of the records application. */
-const RECORDS = "records";
 
 export interface Trust {
   readonly crypto: ReceiptCrypto;
@@ -33,21 +31,33 @@ export async function askPast(client: Client, path: string, request: CallRequest
 }
 
 /**
- * Asks for the current format of proofs. A node of 0.3.0 refuses that, and gives its own. Such a
- * node records nothing, so the caller must look for the statement in the answer.
+ * Asks for the current format of proofs, and then for those of earlier releases. A node of 0.3.0
+ * records nothing, so the caller must look for the statement in the answer.
  */
-export function askProof(client: Client, path: string, request: CallRequest, record = false): Promise<unknown> {
+export function askProof(
+  client: Client,
+  path: string,
+  request: CallRequest,
+  record = false,
+  isState = false,
+): Promise<unknown> {
   const ask = (more?: CallRequest["query"]) =>
     askPast(client, path, { ...request, query: { ...request.query, proof: "true", ...more } });
-  return ask({ proofVersion: "2", record: record ? "true" : undefined }).catch((error: unknown) => {
-    if (errorCode(error) !== "malformed") throw error;
+  const inVersion = (proofVersion: string) => ask({ proofVersion, record: record ? "true" : undefined });
+  const ifRefused = (earlier: (error: unknown) => Promise<unknown>) => (error: unknown) =>
+    errorCode(error) === "malformed" ? earlier(error) : Promise.reject(error);
+  const inVersion1 = (error: unknown): Promise<unknown> => {
+    if (isState) return Promise.reject(error);
     if (!record) return ask();
     // The node may have refused only to record, as for a period that is not over.
     return ask({ proofVersion: "2" }).then(
       () => Promise.reject(error),
       () => ask(),
     );
-  });
+  };
+  return inVersion("3")
+    .catch(ifRefused(() => inVersion("2")))
+    .catch(ifRefused(inVersion1));
 }
 
 export function notRecorded(): ClientError {
@@ -60,7 +70,7 @@ export function mapPath(map: string, question: "history?key64" | "changes?prefix
 }
 
 export function isRecords(map: string, key: Uint8Array, asked: string): boolean {
-  return map === RECORDS && equalBytes(key, utf8(asked));
+  return map === RECORDS_MAP && equalBytes(key, utf8(asked));
 }
 
 export function historyPath(subject: Subject): string {

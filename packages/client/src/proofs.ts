@@ -219,7 +219,9 @@ export class Proofs {
     const path = endpointPath(endpoint ?? "/changes");
     for (let cursor: string | undefined; ; ) {
       const query = { ...question, prefix, cursor };
-      const page = writeJson(await askProof(this.#client, path, { ...callOptionsOf(options), query }, record));
+      const page = writeJson(
+        await askProof(this.#client, path, { ...callOptionsOf(options), query }, record, "at" in query),
+      );
       const changes = await check.add(page).catch(refuse);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);

@@ -3,7 +3,7 @@ import { StampedLedger, trust } from "../../ledger/test/stamped.js";
 import { malformed } from "../src/errors.js";
 import { getProof } from "../src/evidence.js";
 
-test("a node that refuses version 2 is asked for its own format", async () => {
+test("a node that refuses the later versions is asked for its own format", async () => {
   const proof = new StampedLedger().write({ records: { k: "1" } }).proof("records", "k");
   const asked = [];
   async function call(_, { query }) {
@@ -12,7 +12,7 @@ test("a node that refuses version 2 is asked for its own format", async () => {
     return JSON.parse(proof);
   }
   const { verdict, facts } = await getProof({ call }, "k", trust);
-  expect([asked, verdict.result, facts.recoveries]).toEqual([["2", undefined], "proven", undefined]);
+  expect([asked, verdict.result, facts.recoveries]).toEqual([["3", "2", undefined], "proven", undefined]);
 });
 
 test("a proof without a statement is no answer to `record`", async () => {

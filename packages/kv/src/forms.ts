@@ -37,9 +37,15 @@ export class UsedForms implements CodecRecord {
   value: CodecForm | undefined;
   removed: CodecForm | undefined;
   hasWrites = false;
+  /** Whether a codec of the application's own has written a key, or several codecs have. */
+  hasOwnKeys = false;
   #hasRemoves = false;
 
-  handlePut(key: CodecForm | undefined, value: CodecForm | undefined): void {
+  /** @param codecs - Undefined for a write of bytes. */
+  handlePut(codecs: { readonly key: Encoder; readonly value: Encoder } | undefined): void {
+    const key = codecs && formOf(codecs.key);
+    const value = codecs && formOf(codecs.value);
+    this.hasOwnKeys ||= codecs !== undefined && common(this.key ?? key, key) === undefined;
     this.key = this.hasWrites ? common(this.key, key) : key;
     this.value = this.hasWrites ? common(this.value, value) : value;
     this.hasWrites = true;

@@ -79,7 +79,7 @@ export class Transaction extends Reader {
     const isCreated = this.#watcher !== undefined && !this.has(map, key);
     this.#change(map, idOfKey(key), this.#copies.of(value));
     this.#changeIndexes(indexed);
-    this.#formsOf(map).handlePut(codecs && formOf(codecs.key), codecs && formOf(codecs.value));
+    this.#formsOf(map).handlePut(codecs);
     if (isCreated) this.#watcher?.(map, key, "created");
   }
 
@@ -211,7 +211,7 @@ export class Transaction extends Reader {
   }
 
   /** The built-in codecs with which each map has been changed so far. */
-  get usedForms(): ReadonlyMap<string, CodecRecord & { readonly hasWrites: boolean }> {
+  get usedForms(): ReadonlyMap<string, CodecRecord & { readonly hasWrites: boolean; readonly hasOwnKeys?: boolean }> {
     return this.#forms;
   }
 

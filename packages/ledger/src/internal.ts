@@ -3,5 +3,8 @@ export { lastCheckpoint } from "./backup/place.js";
 export { unreadableEnd } from "./backup/torn-end.js";
 export { EarlierChunk } from "./chunks/earlier-chunk.js";
 export { holding } from "./chunks/ledger-source.js";
+export { MIGRATIONS_TABLE, PRESENT_CODECS_TABLE } from "./entry/key-codecs.js";
 export { isDamageNoted, noteDamage } from "./files/damage-note.js";
+export { findKeyCodecs, type KnownMap } from "./prove/find-codecs.js";
+export { type CodecNeed, encodeTyped, needOfKey, needOfPrefix } from "./prove/named-codecs.js";
 export { SNAPSHOT_RANKING, snapshotStepsInParts } from "./snapshot/encode-snapshot.js";

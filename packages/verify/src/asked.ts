@@ -2,15 +2,21 @@
 import { equalBytes, formatTxId, utf8 } from "@sealane/wire";
 import { plainText, rawMembers } from "./audit-file/layers.js";
 import { iso } from "./describe/words.js";
+import { keyDifference } from "./keys/asked-key.js";
+import { RECORDS_MAP } from "./keys/key-codec.js";
+import { type Reading, readingOf } from "./keys/reading.js";
 import { type Finding, KIND_NAMES } from "./kinds.js";
 import { shownBytes } from "./proof/bytes.js";
-import { decoded } from "./proof/decoded.js";
 import type { ProofFacts } from "./proof/facts.js";
 import { ReceiptError } from "./receipt/errors.js";
 import { quoted } from "./visible-text.js";
 
-/** Keys are as the map stores them. Times are in ms since 1970. */
+/**
+ * A key or a prefix in text is as `sealane list` shows it, and the map's codec encodes it. Bytes are
+ * as the map stores them. Times are in ms since 1970.
+ */
 export interface Asked {
+  /** Without it, a file that shows no change must be about `records`. */
   readonly map?: string | undefined;
   /** For a row of an audit log, these are the values of its key, with commas between them. */
   readonly key?: string | Uint8Array | undefined;
@@ -44,6 +50,11 @@ export const ASKED_NAMES: Readonly<Record<keyof Asked, string>> = {
 export function requireAsked(finding: Finding, given: Asked = {}): void {
   if (Object.values(given).every((value) => value === undefined)) return;
   const own = subjectOf(finding, given);
+  const reading = readingIn(finding);
+  if (reading?.isEmpty && given.map === undefined && own.map !== RECORDS_MAP) {
+    const why = `it shows nothing of the map ${shown(own.map ?? "")}. If that is the map which you mean, name it too`;
+    throw new ReceiptError("other-question", why);
+  }
   const asked = { ...given, prefix: given.prefix ?? (own.prefix && "") };
   for (const name of ["table", "key"] as const) {
     const part = finding.kind === "audit-file" && given[name] === undefined ? own[name] : undefined;
@@ -52,6 +63,11 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
   }
   for (const name of Object.keys(ASKED_NAMES) as (keyof Asked)[]) {
     const [wanted, found] = [asked[name], own[name]];
+    if (name === reading?.part && wanted !== undefined && typeof wanted !== "number") {
+      const difference = keyDifference(reading, wanted);
+      if (difference === undefined) continue;
+      throw new ReceiptError("other-question", difference);
+    }
     if (wanted === undefined || (found !== undefined && isSame(wanted, found))) continue;
     const what = ASKED_NAMES[name];
     const has =
@@ -63,7 +79,7 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
 }
 
 function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
-  if (kind === "proof") return { map: facts.map, key: keyOf(facts, asked.key), at: momentOf(facts, asked.at) };
+  if (kind === "proof") return { map: facts.map, at: momentOf(facts, asked.at) };
   if (kind === "state-file") return { map: facts.map, prefix: facts.prefix, at: facts.at };
   if (kind !== "audit-file") return {};
   const { map, prefix, since, until, events } = facts;
@@ -75,17 +91,19 @@ function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
   return isState ? { log, table, at: until - 1 } : { log, table, key, since, until };
 }
 
-/** A number or a tuple may be asked for as the output shows it. */
-function keyOf({ key, change }: ProofFacts, asked: Asked["key"]): string | Uint8Array {
-  const { type, text } = decoded(key, change?.codecs?.key);
-  if (change?.codecs?.key === "text" && asked === JSON.stringify(text)) return asked;
-  return typeof asked === "string" && (type === "number" || type === "tuple") ? text : key;
+function readingIn({ kind, facts }: Finding): Reading | undefined {
+  const isOfMap = kind === "proof" || kind === "state-file" || (kind === "audit-file" && facts.events === undefined);
+  return isOfMap ? readingOf(facts) : undefined;
 }
 
-/** The proof of a present value answers for each time since that value was written. */
-function momentOf({ at, change, issuedAt }: ProofFacts, asked: Asked["at"]): number | string {
+/**
+ * The proof of a present value answers for each time since that value was written. An absent key
+ * may have existed earlier under another codec.
+ */
+function momentOf({ at, change, issuedAt, keyCodecs }: ProofFacts, asked: Asked["at"]): number | string {
   if (at !== undefined) return "time" in at ? at.time : formatTxId(at.txId);
-  return typeof asked === "number" && (change?.time ?? 0) <= asked && asked < issuedAt ? asked : issuedAt - 1;
+  const since = change?.time ?? (keyCodecs?.length ? issuedAt : 0);
+  return typeof asked === "number" && since <= asked && asked < issuedAt ? asked : issuedAt - 1;
 }
 
 function isSame(a: Value, b: Value): boolean {

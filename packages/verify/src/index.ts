@@ -3,6 +3,7 @@
 export { anchoredPart } from "./anchored-part.js";
 export type { Asked } from "./asked.js";
 export type { AuditFacts, AuditRow } from "./audit-file/events.js";
+export type { KeyCodec } from "./keys/key-codec.js";
 export type { FileContent, Kind } from "./kinds.js";
 export { LEVEL_TEXTS, LEVELS, type Level } from "./level.js";
 export type { ProofFacts, ProvenChange, Recovery, Reference, StateFacts, UserRecord } from "./proof/facts.js";

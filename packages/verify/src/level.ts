@@ -49,7 +49,8 @@ export function sidePartsOf(facts: PagedFacts): SidePart[] {
 
 /** Why a service or a ledger that the reader has named could not confirm what the file needs. */
 export function unansweredOf(facts: PagedFacts, level: Level): ReadonlySet<string> {
-  const doubts = [...(facts.isSelfContained ? [] : [facts]), ...(level === "witnessed" ? [] : sidePartsOf(facts))];
+  const isEnough = facts.isSelfContained && !("mayOmitRecoveries" in facts);
+  const doubts = [...(isEnough ? [] : [facts]), ...(level === "witnessed" ? [] : sidePartsOf(facts))];
   return new Set(doubts.flatMap(({ unconfirmed }) => unconfirmed ?? []));
 }
 

@@ -146,6 +146,7 @@ async function judge(found: Found, salt: Uint8Array | undefined, checks: Checks)
   const { isWhole, ...description } = describeFinding(finding, {
     witnessed,
     isLogAsked,
+    asked: checks.asked,
     now: checks.now,
     acceptedRecoveries: checks.acceptedRecoveries,
     limits,

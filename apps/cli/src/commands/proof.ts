@@ -1,6 +1,8 @@
 /** `sealane proof`: proves what was written, by whom and when. */
+
 import type { Command } from "commander";
 import { usageError } from "../cli-error.js";
+import { acceptRecoveryOption } from "../evidence/accepted-recoveries.js";
 import type { Io } from "../io.js";
 import type { ExportFlags } from "../proof/export.js";
 import type { FileFlags } from "../proof/file.js";
@@ -40,7 +42,7 @@ export function addProof(program: Command, io: Io): void {
     .addOption(atOption("prove the value that it had then (default: now)"))
     .option("--out <file>", "write the proof to this new file, and print what it shows")
     .option("--force", FORCE);
-  addLedgerOptions(addUserOptions(addRecordOptions(get))).action(
+  addLedgerOptions(addUserOptions(addRecordOptions(get.addOption(acceptRecoveryOption())))).action(
     async (key: string | undefined, flags: GetProofFlags) => {
       const ledger = ledgerFlagsOf(get);
       const subject = subjectOf(key, flags);
@@ -65,7 +67,9 @@ export function addProof(program: Command, io: Io): void {
     .requiredOption("--out <file>", "a new file, such as audit.html")
     .option("--force", FORCE)
     .option("--json", "print the result as one JSON line");
-  addLedgerOptions(addUserOptions(addRecordOptions(addReportOptions(exported)))).action(async (flags: ExportFlags) => {
+  addLedgerOptions(
+    addUserOptions(addRecordOptions(addReportOptions(exported).addOption(acceptRecoveryOption()))),
+  ).action(async (flags: ExportFlags) => {
     const ledger = ledgerFlagsOf(exported);
     if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
     const more = recordFlagsOf(exported);
@@ -92,7 +96,10 @@ export function addProof(program: Command, io: Io): void {
     .option("--force", FORCE)
     .option("--json", "print the result as one JSON line");
   addUserOptions(
-    addRecordOptions(addReportOptions(state), "changes nothing, because a state is always recorded"),
+    addRecordOptions(
+      addReportOptions(state).addOption(acceptRecoveryOption()),
+      "changes nothing, because a state is always recorded",
+    ),
   ).action(async (flags: StateFlags) => {
     const more = recordFlagsOf(state);
     const { exportState } = await import("../proof/state.js");

@@ -43,9 +43,9 @@ export function subjectOf(key: string | undefined, flags: SubjectFlags): Subject
 }
 
 /** The endpoint that lists the changes which the flags name. Undefined means those of records. */
-export function changesEndpointOf(flags: SubjectFlags): string | undefined {
+export function changesEndpointOf(flags: SubjectFlags & { readonly prefix?: string }): string | undefined {
   const path = mapPathOf(flags);
-  return path === undefined ? flags.endpoint : `${path}/changes`;
+  return path === undefined ? flags.endpoint : `${path}/changes${flags.prefix ? "?codecs=true" : ""}`;
 }
 
 export function mapOption(): Option {

@@ -1,9 +1,11 @@
 /** `sealane verify`: says what a file proves. `sealane proof verify` shares most of its flags. */
+
 import { existsSync, statSync } from "node:fs";
 import type { Level } from "@sealane/verify";
 import { type Command, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
+import { acceptedRecoveriesOf, acceptRecoveryOption } from "../evidence/accepted-recoveries.js";
 import type { JudgeFlags, Question } from "../evidence/judge.js";
 import type { Io } from "../io.js";
 import { variableOf } from "../settings.js";
@@ -33,14 +35,18 @@ export function addVerify(program: Command, io: Io): void {
     .argument("<file>", "a proof, a receipt, an auditor's file or a checkpoint")
     .addOption(serviceCertOption("the current certificate of the service (PEM); a checkpoint needs none"))
     .addOption(new Option("--level <level>", "demand at least this level").choices(DEMANDS))
-    .option("--key <key>", "demand that the proof is about this key", storedKey)
-    .option("--map <name>", "demand that the file is about this map")
-    .option("--prefix <text>", "demand that the file has the keys that begin with this text")
+    .option("--key <key>", "demand that the proof is about this key, written as `sealane list` shows it", storedKey)
+    .option("--map <name>", "demand that the file is about this map; an empty answer needs it, except for records")
+    .option(
+      "--prefix <text>",
+      "demand that the file has the keys that begin with this text, or with these parts of a tuple",
+    )
     .option("--log <name>", "demand that the file is about this audit log")
     .option("--table <name>", "demand that the file is about this table of the log, and with --key about one row")
     .option("--from <time>", "demand that the period begins with this day, or at this time", since)
     .option("--to <time>", "demand that the period ends with this day, or before this time", until)
     .addOption(atOption("demand that the file is about this moment"))
+    .addOption(acceptRecoveryOption())
     .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction");
   // The last one would win, and the other demand would go unchecked.
   for (const flag of [...QUESTION, "--level"]) {
@@ -50,7 +56,8 @@ export function addVerify(program: Command, io: Io): void {
     });
   }
   addCheckOptions(command).action(async (path: string) => {
-    const flags = { ...checkFlagsOf(command), question: questionOf(command, io) };
+    const acceptedRecoveries = acceptedRecoveriesOf(command);
+    const flags = { ...checkFlagsOf(command), acceptedRecoveries, question: questionOf(command, io) };
     if (flags.level === "witnessed" && flags.policy === undefined)
       throw usageError("--level witnessed needs --policy, which names the witnesses that you trust");
     const { verifyFile } = await import("../evidence/verify.js");

@@ -15,6 +15,7 @@ export type Question = NonNullable<VerifyOptions["asked"]>;
 
 export type JudgeFlags = CheckFlags & {
   readonly level?: Level;
+  readonly acceptedRecoveries?: readonly string[] | undefined;
   readonly question?: Question | undefined;
   readonly policy?: string;
   readonly checkpoints?: string;
@@ -55,6 +56,7 @@ export async function judgeFile<K extends Kind = Kind>(
   try {
     return await checkFile(file, flags, {
       ...{ kinds, level, asked, witnesses, claims, timestamps: await timestampsOf(flags) },
+      acceptedRecoveries: flags.acceptedRecoveries,
       isKnownViewer: isOwnViewer,
       record: record === undefined ? undefined : (salt) => saltedDigest(record, salt),
       onRows: (rows, timeMs) => shown?.advance(rows.length, timeMs),

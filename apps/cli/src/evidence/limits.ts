@@ -1,14 +1,14 @@
 /** Says why a genuine file is not proven, and what its reader can do about that. */
+
 import type { Valid } from "@sealane/verify";
+import { lostInRecovery } from "./accepted-recoveries.js";
 import { howToConfirm } from "./check.js";
 
 export const SEE_VERIFY = "`sealane verify` names its limits, and exits with 1 for it";
-export const LOST_IN_RECOVERY =
-  "a recovery or a restore may have lost changes of this time. Look for them in other records";
 const OTHER_LIMIT = "the file is genuine, but it leaves something open. The output says what";
 const FORMER_KEY = "only a former key of the service vouches for this. To confirm it,";
 
-export function whyLimited(verdict: Valid): string {
+export function whyLimited(verdict: Valid, acceptedRecoveries?: readonly string[]): string {
   if (verdict.kind === "receipt" && verdict.facts.standing === "former") return `${FORMER_KEY} ${howToConfirm()}`;
   if (verdict.kind !== "proof" && verdict.kind !== "audit-file" && verdict.kind !== "state-file") return OTHER_LIMIT;
   const { facts, level } = verdict;
@@ -21,7 +21,8 @@ export function whyLimited(verdict: Valid): string {
     return "events were changed or removed. --list shows which ones are missing";
   if (verdict.kind === "audit-file" && (verdict.facts.events?.gaps || verdict.facts.events?.lost))
     return "the events in the file are proven, but the log may lack changes. The output says of which time";
-  if (facts.recoveries?.length) return `the changes in the file are proven, but ${LOST_IN_RECOVERY}`;
+  const lost = lostInRecovery(facts, acceptedRecoveries);
+  if (lost !== undefined) return `the changes in the file are proven, but ${lost}`;
   const isOpen = [facts.basis, facts.recoveriesBasis].some((basis) => basis === "former-key" || basis === "none");
   const lack = "the changes in the file are proven, but it cannot show that nothing is missing";
   const ledger = "a ledger directory and --secrets";

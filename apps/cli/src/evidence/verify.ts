@@ -38,5 +38,5 @@ export async function verifyFile(io: Io, path: string, flags: JudgeFlags): Promi
     await io.printLine([...lines, ...(witnessed?.lines ?? []).map(visibleText)].join("\n"));
   }
   if (flags.list === true) await listRows(io, file, options, flags.json === true);
-  if (result !== "proven") throw new CliError(whyLimited(verdict));
+  if (result !== "proven") throw new CliError(whyLimited(verdict, flags.acceptedRecoveries));
 }

@@ -1,16 +1,16 @@
 /** Writes pages to one file for an auditor, as they arrive and pass their check. */
 import type { ExportPage } from "@sealane/client/proofs";
 import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
-import type { Valid } from "@sealane/verify";
+import type { StateFacts, Valid } from "@sealane/verify";
 import { CALLERS_LINE, type Description, visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import type { SubjectFlags } from "../commands/subject.js";
-import { LOST_IN_RECOVERY } from "../evidence/limits.js";
+import { lostInRecovery } from "../evidence/accepted-recoveries.js";
 import { type Io, signalExitCode } from "../io.js";
 import { type NewFile, requireFree, writeNewFile } from "./new-file.js";
 import { progress } from "./progress.js";
 import type { RecordFlags } from "./record-options.js";
-import { descriptionLines, descriptionOf } from "./render.js";
+import { descriptionLines, descriptionOf, warnOfUnusedMap } from "./render.js";
 import { writeVerifiedFile } from "./verified-file.js";
 import { firstTarget, openWitnessing, witnessFile } from "./witnessing.js";
 
@@ -38,15 +38,15 @@ type Report<Facts> = (onPage: (page: Omit<ExportPage<Facts>, "page">) => void) =
 export interface Maker<Facts> {
   /** Calls `write` once, while its source is open. */
   make(write: (content: Content<Facts> | Report<Facts>) => Promise<void>, signal: AbortSignal): Promise<void>;
-  describe(facts: Facts, checked: { readonly now: number }): Description;
+  describe(facts: Facts, checked: { readonly now: number } & Pick<RecordFlags, "acceptedRecoveries">): Description;
   json(facts: Facts): object;
 }
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
-export async function writeAuditFile<Facts extends { readonly recoveries?: readonly unknown[] | undefined }>(
+export async function writeAuditFile<Facts extends Pick<StateFacts, "recoveries" | "map" | "keyCodecs">>(
   io: Io,
   flags: AuditFileFlags,
-  { callers, witnesses }: RecordFlags,
+  { callers, witnesses, acceptedRecoveries }: RecordFlags,
   maker: Maker<Facts>,
 ): Promise<void> {
   const { out, force = false } = flags;
@@ -57,12 +57,16 @@ export async function writeAuditFile<Facts extends { readonly recoveries?: reado
   const checksWhole = Boolean(callers) && witnessing === undefined;
   const { facts, verdict: alone } = await save(io, plain, maker, { ...flags, checksWhole });
   const verdict = witnessing === undefined ? alone : await witnessFile(io, plain, { out, force }, witnessing);
-  const description = verdict === undefined ? maker.describe(facts, { now: Date.now() }) : descriptionOf(verdict);
+  const description =
+    verdict === undefined
+      ? maker.describe(facts, { now: Date.now(), acceptedRecoveries })
+      : descriptionOf(verdict, acceptedRecoveries);
+  warnOfUnusedMap(io, facts);
   const { isWhole, level } = description;
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
   const lines = flags.json === true ? [json] : [...descriptionLines(description), `written to ${out}`];
   await io.printLine(lines.map(visibleText).join("\n"));
-  const why = facts.recoveries?.length ? LOST_IN_RECOVERY : "it cannot show that it is complete";
+  const why = lostInRecovery(facts, acceptedRecoveries) ?? "it cannot show that it is complete";
   if (!isWhole) throw new CliError(`the file is written, but ${why}`);
 }
 

@@ -26,12 +26,13 @@ export async function proofFromLedger(
   io: Io,
   flags: LedgerFlags,
   question: { readonly key: string; readonly at: Date | string | undefined },
+  acceptedRecoveries?: readonly string[],
 ): Promise<{ readonly proof: string; readonly description: Description }> {
   const { proof, facts, end } = await proveFromLedger({ ...(await optionsOf(flags)), ...question }).catch(
     explainLedger,
   );
   warnOfEnd(io, end, question.at instanceof Date && question.at > end.time);
-  return { proof, description: describeProof(facts, { now: Date.now() }) };
+  return { proof, description: describeProof(facts, { now: Date.now(), acceptedRecoveries }) };
 }
 
 export async function* pagesFromLedger(

@@ -9,7 +9,7 @@ import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
 import { requireFree, writeNewFile } from "./new-file.js";
 import type { RecordFlags } from "./record-options.js";
-import { descriptionLines, descriptionOf } from "./render.js";
+import { descriptionLines, descriptionOf, warnOfUnusedMap } from "./render.js";
 import { firstTarget, openWitnessing, witnessFile, witnessProof } from "./witnessing.js";
 
 export interface GetProofFlags extends SubjectFlags {
@@ -33,14 +33,16 @@ export async function getProof(
   if (target === undefined) {
     try {
       const witnessed = witnessing && (await witnessProof(io, proof, witnessing));
-      if (witnessed !== undefined) [proof, description] = [witnessed.proof, descriptionOf(witnessed.verdict)];
+      if (witnessed !== undefined)
+        [proof, description] = [witnessed.proof, descriptionOf(witnessed.verdict, more.acceptedRecoveries)];
     } finally {
       await io.printLine(visibleText(proof));
     }
   } else {
     const plain = firstTarget(target, witnessing);
     await writeNewFile(plain, [`${safeText(proof)}\n`]);
-    if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, target, witnessing));
+    if (witnessing !== undefined)
+      description = descriptionOf(await witnessFile(io, plain, target, witnessing), more.acceptedRecoveries);
     await io.printLine([...descriptionLines(description), `written to ${visibleText(target.out)}`].join("\n"));
   }
   reportLimits(io, description, more);
@@ -57,19 +59,20 @@ async function ask(
   io: Io,
   subject: Subject,
   flags: GetProofFlags,
-  { record, callers }: RecordFlags,
+  { record, callers, acceptedRecoveries }: RecordFlags,
   ledger: LedgerFlags | undefined,
 ): Promise<{ readonly proof: string; readonly description: Description }> {
   const { at } = flags;
   if (ledger !== undefined) {
     if (typeof subject !== "string") throw usageError("--ledger needs a key, because no endpoint runs");
     const { proofFromLedger } = await import("./from-ledger.js");
-    return proofFromLedger(io, ledger, { key: subject, at });
+    return proofFromLedger(io, ledger, { key: subject, at }, acceptedRecoveries);
   }
   const { proof, verdict } = await withProofs(flags, (_, client) =>
     client
       .proof(subject, { at, record, callers })
       .catch((error: unknown) => (callers ? explainCallers(error) : Promise.reject(error))),
   ).catch(explainFuture(at));
-  return { proof, description: descriptionOf(verdict) };
+  warnOfUnusedMap(io, verdict.facts);
+  return { proof, description: descriptionOf(verdict, acceptedRecoveries) };
 }

@@ -1,9 +1,11 @@
 /** The flags that ask for a proof of a higher level, or for its callers. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
+import { acceptedRecoveriesOf } from "../evidence/accepted-recoveries.js";
 
 /** A publisher that runs every minute has several tries in this time. */
 const WAIT_MS_DEFAULT = 300_000;
@@ -26,6 +28,7 @@ export interface WitnessFlags {
 export interface RecordFlags {
   readonly record: boolean;
   readonly callers: boolean;
+  readonly acceptedRecoveries?: readonly string[] | undefined;
   readonly witnesses: WitnessFlags | undefined;
 }
 
@@ -65,12 +68,13 @@ export function recordFlagsOf(command: Command): RecordFlags {
   type Flags = Partial<WitnessFlags & RecordFlags> & { readonly wait: number; readonly serviceCert: string };
   const { record = false, callers = false, policy, checkpoints, wait: waitMs, serviceCert } = command.opts<Flags>();
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
+  const acceptedRecoveries = acceptedRecoveriesOf(command);
   if (policy === undefined || !isTyped("policy")) {
     if (isTyped("wait")) throw usageError("--wait needs --policy on the command line");
-    return { record, callers, witnesses: timestampFlagsOf(command) };
+    return { record, callers, acceptedRecoveries, witnesses: timestampFlagsOf(command) };
   }
   if (checkpoints === undefined) throw usageError("--policy needs --checkpoints, the place of the published log");
-  return { record: true, callers, witnesses: { policy, checkpoints, waitMs, serviceCert } };
+  return { record: true, callers, acceptedRecoveries, witnesses: { policy, checkpoints, waitMs, serviceCert } };
 }
 
 /** An embedded ledger keeps its log in its folder. @returns undefined if there is no log to use. */

@@ -1,17 +1,28 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
 
 import type { Valid } from "@sealane/verify";
+import { describeFinding, RECORDS_MAP } from "@sealane/verify/internal";
 import type { AuditFacts, AuditRow, Description, StateFacts } from "@sealane/verify/parts";
 import { cellText, decoded, iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
 import { type CodecForm, formatTxId, hex } from "@sealane/wire";
 import { callerText, migrationOf } from "@sealane/wire/api";
+import type { Io } from "../io.js";
 
 export function descriptionLines({ title, fields, parts }: Omit<Description, "isWhole">): string[] {
   return [title, ...fields.map(({ label, text }) => `${label}: ${text}`), ...parts.map(({ text }) => text)];
 }
 
-export function descriptionOf(verdict: Valid): Description {
-  return { ...verdict, isWhole: verdict.result === "proven" };
+/** @param acceptedRecoveries - The maker knows of these, and the verdict was made without them. */
+export function descriptionOf(verdict: Valid, acceptedRecoveries?: readonly string[]): Description {
+  if (acceptedRecoveries === undefined) return { ...verdict, isWhole: verdict.result === "proven" };
+  const { witnessed, dated, parts } = verdict;
+  return { ...describeFinding(verdict, { witnessed, dated, acceptedRecoveries, now: Date.now(), limits: [] }), parts };
+}
+
+/** A typo in the name of a map gives a true file without any change. */
+export function warnOfUnusedMap(io: Io, { map, keyCodecs }: Pick<ProofFacts, "map" | "keyCodecs">): void {
+  if (keyCodecs?.length !== 0 || map === RECORDS_MAP) return;
+  io.warnLine(visibleText(`sealane: the map ${JSON.stringify(map)} has never had an entry. Check its name.`));
 }
 
 export function factsJson({ kind, facts }: Valid): object {
@@ -70,8 +81,17 @@ export function exportJson(facts: AuditFacts): object {
 }
 
 export function stateJson(facts: StateFacts): object {
-  const { map, prefix, at, keys, older } = facts;
-  return { type: "state", map, prefix: shownBytes(prefix), at: iso(at), keys, older, ...anchorJson(facts) };
+  const { map, prefix, at, keys, older, mayOmitRecoveries } = facts;
+  return {
+    type: "state",
+    map,
+    prefix: shownBytes(prefix),
+    at: iso(at),
+    keys,
+    older,
+    mayOmitRecoveries,
+    ...anchorJson(facts),
+  };
 }
 
 /** A key or a value is the text that the ledger has, or `{ hex }` if it is no text. */
@@ -127,7 +147,7 @@ function anchorJson(facts: ProofFacts | AuditFacts | StateFacts): object {
     laterRecoveries: facts.laterRecoveries?.map(recoveryJson),
   };
   const statement = facts.statement && { txId: formatTxId(facts.statement.txId), time: iso(facts.statement.time) };
-  const doubts = { isUnsigned, confirmedBy, unconfirmed };
+  const doubts = { isUnsigned, confirmedBy, unconfirmed, keyCodecs: facts.keyCodecs };
   return { ...recoveries, standing, serviceId, root: hex(root), ...ids, issuedAt: iso(issuedAt), statement, ...doubts };
 }
 

@@ -2,13 +2,17 @@
  * Makes proofs and exports from the files of a ledger, when no service is left
  * (docs/spec/proofs.md §5.4). It verifies the whole ledger first, and keeps only a few numbers.
  */
+
 import type { CryptoSuite } from "@sealane/crypto";
+import type { KeyCodec } from "@sealane/verify";
+import { withCodec } from "@sealane/verify/internal";
 import { isOtherSigner, type Moment, membersIn, suiteCrypto, verifyReceipt } from "@sealane/verify/parts";
-import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
+import { equalBytes, formatTxId, type TxId, utf8 } from "@sealane/wire";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerSource } from "../chunks/ledger-source.js";
 import { type DecodedEntry, decodeEntry } from "../entry/decode-entry.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
+import { CodecTrail } from "../entry/key-codecs.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { writesOf } from "../entry/order.js";
 import { FORMER_SERVICES_TABLE } from "../entry/service-tables.js";
@@ -18,6 +22,7 @@ import { verifiedEntries } from "../verify/verify-ledger.js";
 import { receiptOf } from "./build-receipt.js";
 import { type ExportQuestion, makeExportPage } from "./make-export.js";
 import { makeKeyProof } from "./make-proof.js";
+import { encodeTyped, needOfKey, needOfPrefix } from "./named-codecs.js";
 import type { KeylessProver, Making } from "./page-maker.js";
 
 /** A page reads in order, and looks at one signature for each level of the tree. */
@@ -56,18 +61,32 @@ interface Survey {
   next: number;
   /** The first transaction whose receipt the given certificate endorses, or 0. */
   endorsed: number;
+  /** The codecs of the map's keys in the time of the question, and at the end of the ledger. */
+  codecs: readonly KeyCodec[];
+  lastCodecs: readonly KeyCodec[];
+}
+
+interface Question {
+  readonly map: string;
+  readonly key?: Uint8Array;
+  readonly since?: number;
+  readonly at?: Moment | undefined;
 }
 
 /**
- * A moment after the ledger's end gives the proof for its end, which has no `at`.
+ * A moment after the ledger's end gives the proof for its end, which has no `at`. A key in text
+ * is as `sealane list` shows it. If the map's keys are no text, that takes a second walk.
  * @throws {LedgerError} `not-found`, `not-committed`, or the code of what is wrong with the ledger.
  */
 export async function proveKey(
   source: LedgerSource,
-  { map, key, at }: { readonly map: string; readonly key: Uint8Array; readonly at: Moment | undefined },
+  { map, key: given, at }: { readonly map: string; readonly key: Uint8Array | string; readonly at: Moment | undefined },
   options: LedgerProverOptions,
 ): Promise<FromLedger<string>> {
+  const key = typeof given === "string" ? utf8(given) : given;
   const { survey, prover, reader, ...found } = await surveyOf(source, { map, key, at }, options);
+  const encoded = bytesOf(given, survey, "key");
+  if (!equalBytes(encoded, key)) return proveKey(source, { map, key: encoded, at }, options);
   const { firstStamp, recoveries } = survey;
   if (at !== undefined && "txId" in at) {
     const entry = at.txId.seqno > found.last.seqno ? undefined : await reader.entry(at.txId.seqno);
@@ -77,7 +96,8 @@ export async function proveKey(
     throw new LedgerError("not-found", "the entries of that time are from a release that kept no times");
   const isLate = at !== undefined && "time" in at && at.time > found.time;
   const [change, next] = [await reader.entry(survey.change), await reader.entry(survey.next)];
-  const question = { map, key, at: isLate ? undefined : at, change, next, recoveries };
+  const { keyCodecs } = needOfKey(map, key, change, codecsIn(survey));
+  const question = { map, key, at: isLate ? undefined : at, change, next, recoveries, keyCodecs };
   return { ...found, made: await reader.run(makeKeyProof(prover, question)) };
 }
 
@@ -87,12 +107,28 @@ export async function proveKey(
  */
 export async function provePeriod(
   source: LedgerSource,
-  period: Pick<ExportQuestion, "map" | "prefix" | "since"> & { readonly until: number | undefined },
+  period: Pick<ExportQuestion, "map" | "since"> & {
+    readonly prefix: Uint8Array | string;
+    readonly until: number | undefined;
+  },
   options: LedgerProverOptions,
 ): Promise<FromLedger<AsyncGenerator<string, void>>> {
-  const { survey, prover, reader, ...found } = await surveyOf(source, period, options);
+  const { map, since, until } = period;
+  const at = until === undefined ? undefined : { time: until - 1 };
+  const { survey, prover, reader, ...found } = await surveyOf(source, { map, since, at }, options);
   const { lastChange, firstStamp, recoveries } = survey;
-  const question = { ...period, until: period.until ?? found.time + 1, lastChange, firstStamp, recoveries };
+  const prefix = bytesOf(period.prefix, survey, "prefix");
+  const { keyCodecs } = needOfPrefix(map, prefix, codecsIn(survey));
+  const question = {
+    map,
+    prefix,
+    keyCodecs,
+    since,
+    until: until ?? found.time + 1,
+    lastChange,
+    firstStamp,
+    recoveries,
+  };
   async function* pages(): AsyncGenerator<string, void> {
     for (let cursor: unknown; ; ) {
       const page = await reader.run(makeExportPage(prover, { ...question, cursor: cursor?.toString() }));
@@ -104,11 +140,18 @@ export async function provePeriod(
   return { ...found, made: pages() };
 }
 
-async function surveyOf(
-  source: LedgerSource,
-  question: { readonly map: string; readonly key?: Uint8Array; readonly at?: Moment | undefined },
-  options: LedgerProverOptions,
-) {
+/** Before its first write, a map lacks every key under any codec. */
+function codecsIn({ codecs, lastCodecs }: Survey): readonly KeyCodec[] {
+  return codecs.length > 0 ? codecs : lastCodecs;
+}
+
+function bytesOf(given: Uint8Array | string, survey: Survey, part: "key" | "prefix"): Uint8Array {
+  const encoded = typeof given === "string" ? encodeTyped(given, codecsIn(survey), part) : given;
+  if (typeof encoded === "string") throw new LedgerError("not-found", encoded);
+  return encoded;
+}
+
+async function surveyOf(source: LedgerSource, question: Question, options: LedgerProverOptions) {
   const { suite, secrets, serviceCertificate } = options;
   const files = await source.files();
   const fixed = { files: async () => files };
@@ -117,7 +160,9 @@ async function surveyOf(
   if (first > 1) throw new LedgerError("gap", `the ledger starts with entry ${first}, and a proof needs its beginning`);
   const committed = Math.max(options.committed, chunks.findLast((chunk) => chunk.committed)?.last ?? 0);
 
-  const now: Survey = { time: 0, recoveries: [], transaction: 0, lastChange: 0, change: 0, next: 0, endorsed: 0 };
+  const seqnos = { transaction: 0, lastChange: 0, change: 0, next: 0, endorsed: 0 };
+  const now: Survey = { ...seqnos, time: 0, recoveries: [], codecs: [], lastCodecs: [] };
+  const trail = new CodecTrail(question.map);
   let known: { readonly survey: Survey; readonly last: TxId } | undefined;
   let unsigned: DecodedEntry | undefined;
   let strange: string | undefined;
@@ -127,6 +172,8 @@ async function surveyOf(
   for (; step.done !== true; step = await walk.next()) {
     const { entry } = step.value;
     if (!entry.isSignature) {
+      trail.add(entry.writeSet);
+      now.lastCodecs = trail.codecs.map(([written]) => written);
       note(now, entry, question);
       counts.later += 1;
       // The walk uses the memory of an entry again.
@@ -164,7 +211,7 @@ async function surveyOf(
   };
 }
 
-function note(survey: Survey, entry: DecodedEntry, { map, key, at }: Parameters<typeof surveyOf>[1]): void {
+function note(survey: Survey, entry: DecodedEntry, { map, key, since, at }: Question): void {
   const { view, seqno, writeSet } = entry;
   const time = timeOf(writeSet);
   if (time !== undefined) {
@@ -174,13 +221,15 @@ function note(survey: Survey, entry: DecodedEntry, { map, key, at }: Parameters<
   survey.transaction = seqno;
   if (writesOf(writeSet, FORMER_SERVICES_TABLE)?.some(([, record]) => membersIn(record).cert !== undefined))
     survey.recoveries = [...survey.recoveries, { view, seqno }];
+  const isLater = at !== undefined && ("txId" in at ? seqno > at.txId.seqno : (time ?? 0) > at.time);
+  const isInPeriod = since !== undefined && (time ?? -1) >= since;
+  if (!isLater) survey.codecs = survey.lastCodecs.reduce(withCodec, isInPeriod ? survey.codecs : []);
   const changes = writeSet.find(({ name }) => name === map);
   if (changes === undefined) return;
   survey.lastChange = seqno;
   if (key === undefined || survey.next > 0) return;
   const isKey = (other: Uint8Array): boolean => equalBytes(other, key);
   if (!changes.writes.some(([written]) => isKey(written)) && !changes.removes.some(isKey)) return;
-  const isLater = at !== undefined && ("txId" in at ? seqno > at.txId.seqno : (time ?? 0) > at.time);
   survey[isLater ? "next" : "change"] = seqno;
 }
 

@@ -4,6 +4,7 @@
  * a page that follows no other.
  */
 
+import type { KeyCodec } from "@sealane/verify";
 import { EXPORT_FORMAT, EXPORT_FORMAT_2 } from "@sealane/verify/parts";
 import { hex, type TxId } from "@sealane/wire";
 import { type Change, readStamp, type Stamped, type StampedMap } from "../entry/stamp.js";
@@ -22,6 +23,8 @@ export interface ExportQuestion extends Period {
   readonly cursor: string | undefined;
   /** What `lastChangeOf` returns for the committed state. */
   readonly lastChange: number;
+  /** The codecs of the map's keys at that time. With them, the last page has the next version. */
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
   /** The first transaction of each recovery, ascending. Without them, the page has version 1. */
   readonly recoveries?: readonly TxId[] | undefined;
 }
@@ -38,7 +41,7 @@ interface ExportPosition {
  * @throws {RangeError} for an invalid cursor.
  */
 export function* makeExportPage(prover: Prover | KeylessProver, question: ExportQuestion): Making<string> {
-  const { cursor, recoveries } = question;
+  const { cursor, recoveries, keyCodecs } = question;
   const [covered = 0, at = 0, index = 0] =
     CURSOR.exec(cursor ?? "")
       ?.slice(1)
@@ -48,7 +51,7 @@ export function* makeExportPage(prover: Prover | KeylessProver, question: Export
   const { page, own, end } = yield* filled(prover, question, covered, { at, index });
   if (end !== undefined) return page.write({ ...own, next: `${page.covered}-${end.at}-${end.index}` });
   const found = recoveries && (yield* spannedBy(recoveries, question, prover.committed));
-  return page.write({ ...own, ...(yield* endOf(prover, page, found)) });
+  return page.write({ ...own, keyCodecs, ...(yield* endOf(prover, page, found)) });
 }
 
 /**
@@ -59,7 +62,7 @@ export function* makeRecordedExportPage(
   prover: Prover,
   question: ExportQuestion & { readonly recoveries: readonly TxId[] },
 ): Making<string | Draft> {
-  const { map, prefix, since, until, cursor, recoveries } = question;
+  const { map, prefix, since, until, cursor, recoveries, keyCodecs } = question;
   const name = JSON.stringify([EXPORT_FORMAT_2, map, hex(prefix), since, until]);
   const parts = cursor === undefined ? [] : yield* openCursor(prover, name, cursor);
   const [at = 0, index = 0, covered = 0, earlier = 0] = parts.map(Number);
@@ -70,9 +73,9 @@ export function* makeRecordedExportPage(
   const found = yield* spannedBy(recoveries, question, prover.committed);
   const period = { map, prefix, since, until, hasOlder: hasOlder(question) };
   return {
-    claim: { type: "period", ...period, changes, recoveries: seqnosOf(found) },
+    claim: { type: "period", ...period, keyCodecs, changes, recoveries: seqnosOf(found) },
     *finish(statement) {
-      return page.write({ ...own, ...(yield* endOf(prover, page, found, statement)) });
+      return page.write({ ...own, keyCodecs, ...(yield* endOf(prover, page, found, statement)) });
     },
   };
 }

@@ -1,5 +1,6 @@
 /** Makes the proof of what a key held at some moment (docs/spec/proofs.md §5.1). */
 
+import type { KeyCodec } from "@sealane/verify";
 import { type Moment, PROOF_FORMAT, PROOF_FORMAT_2 } from "@sealane/verify/parts";
 import { equalBytes, type TxId } from "@sealane/wire";
 import type { DecodedEntry } from "../entry/decode-entry.js";
@@ -17,6 +18,8 @@ export interface KeyQuestion {
   readonly change: DecodedEntry | undefined;
   /** The first one after it. */
   readonly next: DecodedEntry | undefined;
+  /** The codecs of the map's keys at that time. With them, the last page has the next version. */
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
   /** The first transaction of each recovery, ascending. Without them, the proof has version 1. */
   readonly recoveries?: readonly TxId[] | undefined;
 }
@@ -26,10 +29,17 @@ export interface KeyQuestion {
  * @throws {LedgerError} `not-found` if an entry cannot be read, `too-large`.
  */
 export function* makeKeyProof(prover: Prover | KeylessProver, question: KeyQuestion): Making<string> {
-  const { map, key, at, recoveries } = question;
+  const { map, key, at, recoveries, keyCodecs } = question;
   const page = yield* filled(prover, question);
   const end = yield* endOf(prover, page, recoveries && (yield* spanned(recoveries, question)));
-  return page.write({ format: recoveries === undefined ? PROOF_FORMAT : PROOF_FORMAT_2, map, key, at, ...end });
+  return page.write({
+    format: recoveries === undefined ? PROOF_FORMAT : PROOF_FORMAT_2,
+    map,
+    key,
+    at,
+    keyCodecs,
+    ...end,
+  });
 }
 
 /** Like `makeKeyProof`, but the proof will have a statement. */
@@ -37,15 +47,16 @@ export function* draftKeyProof(
   prover: Prover,
   question: KeyQuestion & { readonly recoveries: readonly TxId[] },
 ): Making<Draft> {
-  const { map, key, at, change, recoveries } = question;
+  const { map, key, at, change, recoveries, keyCodecs } = question;
   const page = yield* filled(prover, question);
   const found = yield* spanned(recoveries, question);
   const end =
     at === undefined ? { until: Math.floor(prover.now) } : "time" in at ? { until: at.time + 1 } : { at: at.txId };
   return {
-    claim: { type: "key", map, key, change: change?.seqno ?? 0, ...end, recoveries: seqnosOf(found) },
+    claim: { type: "key", map, key, keyCodecs, change: change?.seqno ?? 0, ...end, recoveries: seqnosOf(found) },
     *finish(statement) {
-      return page.write({ format: PROOF_FORMAT_2, map, key, at, ...(yield* endOf(prover, page, found, statement)) });
+      const last = yield* endOf(prover, page, found, statement);
+      return page.write({ format: PROOF_FORMAT_2, map, key, at, keyCodecs, ...last });
     },
   };
 }

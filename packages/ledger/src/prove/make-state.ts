@@ -4,6 +4,7 @@
  * by then. It skips entries once a survey has found those that it needs. Any node can make the next
  * page.
  */
+import type { KeyCodec } from "@sealane/verify";
 import { STATE_FORMAT, stateDigestBytes } from "@sealane/verify/parts";
 import { fromHex, hex, type TxId } from "@sealane/wire";
 import { firstStamp, lastChangeOf, lastTime, type StampedState, trailHead } from "../entry/add-stamp.js";
@@ -42,6 +43,8 @@ export interface StateQuestion {
    * maker also asks for entry 0 between two parts of a long list. Answer that with undefined.
    */
   readonly listMap?: SurveyQuestion["listMap"];
+  /** The codecs of the map's keys at that time. With them, the last page has the next version. */
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
   /** The first transaction of each recovery, ascending. */
   readonly recoveries: readonly TxId[];
   /** Returns what earlier pages of the state with this id have left, or else new links. */
@@ -70,7 +73,7 @@ interface Progress {
  * @throws {RangeError} for an invalid cursor.
  */
 export function* makeStatePage(prover: Prover, question: StateQuestion): Making<string | Draft> {
-  const { map, prefix, at, cursor, state } = question;
+  const { map, prefix, at, cursor, state, keyCodecs } = question;
   // Each earlier recovery may have lost the last value of some key.
   const period = { since: 0, until: at + 1, firstStamp: firstStamp(state) };
   assert(period.firstStamp !== undefined && (lastTime(state) ?? 0) > at, "the ledger has a stamp after the time");
@@ -90,9 +93,9 @@ export function* makeStatePage(prover: Prover, question: StateQuestion): Making<
   }
   const found = yield* spannedBy(question.recoveries, period, prover.committed);
   return {
-    claim: { type: "state", map, prefix, until: period.until, keys, older, digest, recoveries: seqnosOf(found) },
+    claim: { type: "state", map, prefix, keyCodecs, until: at + 1, keys, older, digest, recoveries: seqnosOf(found) },
     *finish(statement) {
-      return page.write({ ...own, ...(yield* endOf(prover, page, found, statement)) });
+      return page.write({ ...own, keyCodecs, ...(yield* endOf(prover, page, found, statement)) });
     },
   };
 }

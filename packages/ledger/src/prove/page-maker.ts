@@ -2,7 +2,9 @@
  * Makes the parts that proofs and exports have in common (docs/spec/proofs.md §4). It does no I/O,
  * and yields whenever it needs an entry.
  */
+
 import type { CryptoSuite } from "@sealane/crypto";
+import { formatWithCodecs } from "@sealane/verify/internal";
 import {
   EXPORT_FORMAT,
   type ExportPage,
@@ -163,7 +165,8 @@ export class PageMaker {
   /** @throws {LedgerError} `too-large`, only for version 1. */
   write(own: Omit<KeyProof, Common> | Omit<ExportPage, Common> | Omit<StatePage, Common>): string {
     const { suite, service, now } = this.#prover;
-    const page = { ...own, transactions: this.#transactions, issuedAt: Math.floor(now), last: this.#last };
+    const format = own.keyCodecs === undefined ? own.format : formatWithCodecs(own);
+    const page = { ...own, format, transactions: this.#transactions, issuedAt: Math.floor(now), last: this.#last };
     if (service === undefined) return unsignedText(page);
     const { publicKey, privateKey } = service.keyPair;
     const text = writePage({ ...page, service: publicKey.spki }, (bytes) => suite.sign(privateKey, bytes));

@@ -3,10 +3,13 @@
  * statements first. Then it follows the entries, and judges each statement where its time ends.
  * A state with too many keys stays unfinished, and a further audit continues it.
  */
+
 import type { CryptoSuite } from "@sealane/crypto";
+import { codecsText, hasCodec } from "@sealane/verify/internal";
 import { type Claim, membersIn, stateDigestBytes } from "@sealane/verify/parts";
 import { equalBytes } from "@sealane/wire";
 import type { DecodedEntry } from "../entry/decode-entry.js";
+import { CodecTrail } from "../entry/key-codecs.js";
 import { keyBytes, keyText } from "../entry/key-text.js";
 import { writesOf } from "../entry/order.js";
 import { FORMER_SERVICES_TABLE } from "../entry/service-tables.js";
@@ -58,6 +61,8 @@ export class StatementAudit {
   readonly #live: LiveKeys;
   readonly #first: number;
   readonly #watches = new Map<string, Watch>();
+  /** The maps whose codecs a statement names. */
+  readonly #trails = new Map<string, CodecTrail>();
   /** The next step is the last. */
   readonly #byTime: Step[] = [];
   readonly #bySeqno: Step[] = [];
@@ -96,6 +101,7 @@ export class StatementAudit {
     this.#time = time;
 
     this.#live.add(entry);
+    if (stamped !== undefined) for (const trail of this.#trails.values()) trail.add(writeSet);
     for (const { name, writes, removes } of writeSet) {
       const watch = this.#watches.get(name);
       if (watch === undefined) continue;
@@ -113,8 +119,10 @@ export class StatementAudit {
   #plan({ seqno, claim, tally = NO_VALUES }: Recorded): void {
     const watch = this.#watches.get(claim.map) ?? { changedAt: new Map(), counts: new Map(), prefixLengths: new Set() };
     this.#watches.set(claim.map, watch);
+    if (claim.keyCodecs?.includes(null) === false)
+      this.#trails.set(claim.map, new CodecTrail(claim.map, this.#first === 1));
     const judging = (untruth: () => string | undefined) => (): void => {
-      const why = untruth() ?? this.#missingRecovery(claim);
+      const why = untruth() ?? this.#missingRecovery(claim) ?? this.#missingCodec(claim);
       if (why !== undefined)
         this.failure ??= { seqno, message: `its statement about map ${claim.map} is false: ${why}` };
     };
@@ -131,10 +139,12 @@ export class StatementAudit {
       watch.counts.set(prefix, 0);
       watch.prefixLengths.add(prefix.length);
       let before = 0;
+      let atStart: string | undefined;
       const begin = (): void => {
         before = watch.counts.get(prefix) ?? 0;
+        atStart = this.#missingCodec(claim);
       };
-      const run = judging(() => this.#judgePeriod(claim, (watch.counts.get(prefix) ?? 0) - before));
+      const run = judging(() => this.#judgePeriod(claim, (watch.counts.get(prefix) ?? 0) - before) ?? atStart);
       this.#byTime.push({ at: Math.min(claim.since, claim.until), run: begin }, { at: claim.until, run });
     }
   }
@@ -179,9 +189,19 @@ export class StatementAudit {
     return equalBytes(digest, claim.digest) ? undefined : "it names other values than the ledger has";
   }
 
+  #missingCodec({ map, keyCodecs: named }: Claim): string | undefined {
+    if (named === undefined || named.includes(null)) return undefined;
+    const found = this.#trails.get(map)?.codecs ?? [];
+    if (named.length === 0) return found.length > 0 ? "it says that the map never had an entry" : undefined;
+    const missing = found.find((either) => !either.some((codec) => codec === null || hasCodec(named, codec)));
+    return missing && `it leaves out that the keys had the codec ${codecsText([missing[0]])}`;
+  }
+
   /** All recoveries so far began before the end of the claim's time. */
   #missingRecovery(claim: Claim): string | undefined {
-    const since = claim.type === "period" ? claim.since : (claim.until ?? 0) - 1;
+    // A state of version 1 has to name only the recoveries whose lost time includes its moment.
+    const ofState = claim.keyCodecs === undefined ? (claim.until ?? 0) - 1 : 0;
+    const since = claim.type === "period" ? claim.since : ofState;
     const isSpanned = ({ seqno, from = 0, to }: Recovery): boolean =>
       from < (claim.until ?? Number.POSITIVE_INFINITY) &&
       (claim.type === "key" ? seqno > claim.change : to === undefined ? this.#mayPrecedeStamps(since) : to >= since);

@@ -7,6 +7,7 @@
  */
 
 import { type MapHandle, type Reader, type Transaction, u64 } from "@sealane/kv";
+import { MIGRATIONS_TABLE } from "@sealane/ledger/internal";
 import { base64, equalBytes, fromBase64, hex, type WriteSet } from "@sealane/wire";
 import { shape } from "@sealane/wire/internal";
 import { jsonTable, SINGLE } from "../base/tables.js";
@@ -150,7 +151,7 @@ const Progress = shape.object({
 });
 type Progress = shape.TypeOf<typeof Progress>;
 /** What the data has been through. It has one value, and is private. */
-const progress = jsonTable("sealane.migrations", u64, Progress);
+const progress = jsonTable(MIGRATIONS_TABLE, u64, Progress);
 
 export function migrationProgress(state: Reader): Progress {
   return state.map(progress).get(SINGLE) ?? { done: [] };

@@ -11,7 +11,7 @@ import {
   verifyProof,
 } from "@sealane/ledger/proof";
 import { suiteCrypto } from "@sealane/ledger/receipt";
-import { formatTxId, parseTxId, utf8, WireError } from "@sealane/wire";
+import { formatTxId, parseTxId, WireError } from "@sealane/wire";
 import { isDate } from "@sealane/wire/internal";
 import { OperateError, requireOptions } from "../errors.js";
 import { openCommitted } from "./committed-ledger.js";
@@ -36,7 +36,7 @@ interface LedgerOptions {
 }
 
 export interface LedgerProofOptions extends LedgerOptions {
-  /** Bytes are the key as the map stores it. */
+  /** Text is the key as `sealane list` shows it. Bytes are the key as the map stores it. */
   readonly key: string | Uint8Array;
   /** A time, or a transaction such as "2.17". Default, and at the latest: the ledger's end. */
   readonly at?: Date | string | undefined;
@@ -86,7 +86,7 @@ export interface LedgerExportPage {
 export async function proveFromLedger(options: LedgerProofOptions): Promise<LedgerProof> {
   requireOptions(options, [...REQUIRED, "key"], [...OPTIONAL, "at"]);
   const { map = "records", key, at } = options;
-  const question = { map, key: bytesOf(key, "key"), at: at === undefined ? undefined : momentOf(at) };
+  const question = { map, key: textOrBytes(key, "key"), at: at === undefined ? undefined : momentOf(at) };
   const { source, checks, trust } = await open(options);
   const found = await proveKey(source, question, checks);
   return { proof: found.made, facts: await verifyProof(found.made, trust), end: endOf(found, map) };
@@ -103,7 +103,7 @@ export async function* exportFromLedger(options: LedgerExportOptions): AsyncGene
   const since = timeOf(options.since, "since");
   const until = options.until === undefined ? undefined : timeOf(options.until, "until");
   if (until !== undefined && since >= until) throw new OperateError("bad-option", '"since" must be before "until"');
-  const question = { map, prefix: bytesOf(prefix, "prefix"), since, until };
+  const question = { map, prefix: textOrBytes(prefix, "prefix"), since, until };
   const { source, checks, trust } = await open(options);
   const found = await provePeriod(source, question, checks);
   const end = endOf(found, map);
@@ -138,9 +138,8 @@ function endOf({ last, time, undecided, hasMap }: FromLedger<unknown>, map: stri
   return { txId: formatTxId(last), time: new Date(time), undecided };
 }
 
-function bytesOf(given: string | Uint8Array, option: string): Uint8Array {
-  if (typeof given === "string") return utf8(given);
-  if (given instanceof Uint8Array) return given;
+function textOrBytes(given: string | Uint8Array, option: string): string | Uint8Array {
+  if (typeof given === "string" || given instanceof Uint8Array) return given;
   throw new OperateError("bad-option", `the option "${option}" must be text or bytes`);
 }
 

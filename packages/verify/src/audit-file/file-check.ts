@@ -2,7 +2,7 @@
 import { PROGRAM_SUFFIX } from "@sealane/wire";
 import type { Finding } from "../kinds.js";
 import { CallersCheck } from "../proof/callers.js";
-import { membersIn, STATE_FORMAT } from "../proof/document.js";
+import { membersIn, STATE_PAGES } from "../proof/document.js";
 import { falseProof, malformed } from "../proof/errors.js";
 import type { ProofOptions } from "../proof/page-check.js";
 import { StateCheck } from "../proof/state-check.js";
@@ -88,7 +88,7 @@ class FileCheck {
     else if (!isPage && this.#callers !== undefined) throw malformed("its callers do not belong to its pages");
     else if (format === CALLERS_FORMAT) this.#callers = new CallersCheck(this.#options);
     else {
-      this.#own ??= format === STATE_FORMAT ? new StateCheck(this.#options) : new AuditFileCheck(this.#options);
+      this.#own ??= STATE_PAGES.has(format) ? new StateCheck(this.#options) : new AuditFileCheck(this.#options);
       const rows = await this.#own.add(line);
       const callers = this.#callers;
       return callers === undefined ? rows : rows.map((row) => ({ ...row, user: callers.userOf(row) }));

@@ -1,10 +1,13 @@
 /** Puts proofs, periods and states into words. Each headline ends with its level. */
+
 import { formatTxId, PROGRAM_SUFFIX } from "@sealane/wire";
+import type { Asked } from "../asked.js";
 import type { AuditFacts } from "../audit-file/events.js";
 import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, unansweredOf } from "../level.js";
 import type { ProofFacts, Recovery, SidePart, StateFacts } from "../proof/facts.js";
 import { quoted, visibleText } from "../visible-text.js";
 import { eventWords } from "./events.js";
+import { keyWords } from "./keys.js";
 import {
   bytesField,
   callerField,
@@ -14,7 +17,6 @@ import {
   holds,
   iso,
   limit,
-  named,
   type Part,
   userFields,
 } from "./words.js";
@@ -25,6 +27,8 @@ export interface Checked {
   readonly isWitnessed?: boolean;
   /** The reader has asked for the audit log that the file names. */
   readonly isLogAsked?: boolean;
+  /** What the reader has asked for, and the file answers. */
+  readonly asked?: Asked | undefined;
   /** The reader's time, in ms since 1970. */
   readonly now?: number | undefined;
   /** The transactions of the recoveries that the reader knows of. */
@@ -36,6 +40,10 @@ const READER_BEHIND_MS_MAX = 300_000;
 
 export const FORMER_KEY = limit("A former key of the service signed this. Anyone who has that key can make it today.");
 const UNSIGNED = limit("This file was made from a ledger. A node has signed its root, and nobody has signed the rest.");
+const EARLIER_STATE = limit(
+  "This file has an earlier format. It does not say whether a recovery or a restore before its moment has lost writes. " +
+    "A check against the service or its ledger says that.",
+);
 const ENDINGS: Readonly<Record<Level, string>> = {
   unconfirmed: "unconfirmed",
   asserted: "asserted by the operators",
@@ -48,7 +56,8 @@ export function describeProof(facts: ProofFacts, checked: Checked = {}): Descrip
   const { change, older, next, at } = facts;
   const moment = at === undefined ? iso(facts.issuedAt) : "time" in at ? iso(at.time) : formatTxId(at.txId);
   const then = at !== undefined && "txId" in at ? `transaction ${moment}` : moment;
-  const fields = [bytesField("Key", facts.key, change?.codecs?.key), field("Map", facts.map)];
+  const about = keyWords(facts, checked.asked);
+  const fields = [...about.fields, field("Map", facts.map)];
   const parts: Part[] = [];
   let title = `The key had no change until ${then}`;
   if (change !== undefined) {
@@ -72,9 +81,12 @@ export function describeProof(facts: ProofFacts, checked: Checked = {}): Descrip
   // Nothing can come between a transaction and itself.
   const isAtChange = at !== undefined && "txId" in at && at.txId.seqno === change?.txId.seqno;
   if (!isAtChange) parts.push(vouching(facts, `the key had no ${last ? "later " : ""}change until ${then}`));
-  if (hasOpenRecovery(facts, checked)) title += `, but a recovery may have lost ${last ? "a later change" : "one"}`;
-  else if (!last && !isSound(facts, checked)) title = `Nothing shows that the key had no change until ${then}`;
-  return ended(facts, checked, { title, isWhole: true, fields, parts });
+  const isOpen = hasOpenRecovery(facts, checked);
+  if (!last && (about.doubt || !(isOpen || isSound(facts, checked))))
+    title = `Nothing shows that the key had no change until ${then}`;
+  title += about.inMap + (last ? about.doubt : "");
+  if (isOpen) title += `, but a recovery may have lost ${last ? "a later change" : "one"}`;
+  return ended(facts, checked, { title, isWhole: !about.doubt, fields, parts: [...parts, ...about.parts] });
 }
 
 /** Only the link to a value shows that no other change lies before the later one. */
@@ -87,8 +99,8 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   const { changes, isOver, hasOlder, prefix, events } = facts;
   const log = events && eventWords(events, facts.until);
   const period = events?.isState ? [] : [field("From", iso(facts.since)), field("Before", iso(facts.until))];
-  const fields = [...period, ...(log?.fields ?? [field("Map", facts.map)])];
-  if (prefix.length > 0) fields.push(bytesField("Key prefix", prefix));
+  const about = keyWords(facts, checked.asked);
+  const fields = [...period, ...(log?.fields ?? [field("Map", facts.map), ...about.fields])];
   const parts =
     events === undefined
       ? [
@@ -101,48 +113,48 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
           limit("An event says what the database said, also about who made the change."),
         ];
   if (facts.erasures !== undefined) parts.push(sideWords(facts.erasures, facts, checked, "each erasure and notice"));
-  parts.push(...(log?.limits ?? []));
+  parts.push(...(log?.limits ?? about.parts));
   if (events?.missing) parts.push(limit("Some events were changed or removed, and the ledger has no record of that."));
   if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
   let state = isOver ? "is complete" : "is complete so far";
-  if (hasOlder || !isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
+  if (hasOlder || about.doubt || !isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
   else if (hasOpenRecovery(facts, checked)) state = "may lack changes that a recovery has lost";
   else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
   else if (levelOfPages(facts, checked.isWitnessed === true) === "unconfirmed") state = "may not be complete";
-  let title = `${log?.subject ?? "The period"} ${log?.state ?? state}: ${log?.count ?? counted(changes, "change") + withPrefix(prefix)}`;
+  const count = `${counted(changes, "change")}${prefix.length > 0 ? ` of keys with the prefix ${about.name}` : ""}`;
+  let title = `${log?.subject ?? "The period"} ${log?.state ?? state}: ${log?.count ?? count + about.inMap + about.doubt}`;
   const isNameOpen = facts.hasOtherLogsOnly === true && checked.isLogAsked !== true;
   if (isNameOpen) {
     title = `The period has events of other logs, and none of ${quoted(events?.log ?? "")}`;
     parts.push(limit("Nothing signs that name, so anyone can have changed it. Say which log you asked for."));
   }
-  return ended(facts, checked, { title, isWhole: isOver && !isNameOpen && log?.state === undefined, fields, parts });
+  const isWhole = isOver && !isNameOpen && !about.doubt && log?.state === undefined;
+  return ended(facts, checked, { title, isWhole, fields, parts });
 }
 
 /** Says whether these are all values of the moment. */
 export function describeState(facts: StateFacts, checked: Checked = {}): Description {
   const { map, prefix, at, keys, older } = facts;
-  const fields = [
-    field("At", iso(at)),
-    field("Map", map),
-    ...(prefix.length > 0 ? [bytesField("Key prefix", prefix)] : []),
-  ];
+  const about = keyWords(facts, checked.asked);
+  const fields = [field("At", iso(at)), field("Map", map), ...about.fields];
   const parts = [
     holds("The signed ledger proves each value, its caller and its time by the operators' clock."),
     vouching(facts, "these were the values at that moment, and that no key is left out"),
+    ...about.parts,
+    ...(facts.mayOmitRecoveries ? [EARLIER_STATE] : []),
   ];
   if (older > 0)
     parts.push(limit(`An earlier release wrote the values of ${counted(older, "further key")}. They cannot be shown.`));
   let state = "is complete";
   if (older > 0) state = "is not complete";
-  else if (!isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
+  else if (about.doubt || !isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
   else if (hasOpenRecovery(facts, checked)) state = "may lack changes that a recovery has lost";
-  const title = `The state at ${iso(at)} ${state}: ${counted(keys, "key")}${prefix.length > 0 ? ` with the prefix ${named(prefix)}` : ""}`;
-  return ended(facts, checked, { title, isWhole: true, fields, parts });
-}
-
-function withPrefix(prefix: Uint8Array): string {
-  return prefix.length > 0 ? ` of keys with the prefix ${named(prefix)}` : "";
+  const count = `${counted(keys, "key")}${prefix.length > 0 ? ` with the prefix ${about.name}` : ""}`;
+  const unless =
+    facts.mayOmitRecoveries && state === "is complete" ? ", unless an earlier restore has lost writes" : "";
+  const title = `The state at ${iso(at)} ${state}: ${count}${about.inMap}${about.doubt}${unless}`;
+  return ended(facts, checked, { title, isWhole: !about.doubt, fields, parts });
 }
 
 /** Adds what all three share. The last part names the level. */

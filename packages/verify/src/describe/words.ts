@@ -2,7 +2,6 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { type CodecForm, hex, migrationOf } from "@sealane/wire";
 import type { Level } from "../level.js";
-import { shownBytes } from "../proof/bytes.js";
 import { decoded } from "../proof/decoded.js";
 import { TEXT_BYTES_MAX } from "../proof/document.js";
 import type { UserRecord } from "../proof/facts.js";
@@ -70,12 +69,6 @@ export function field(label: string, text: string): Field {
   if (visibleText(text) !== text || text.trim() !== text)
     return { label: `${label} (JSON string)`, text: quoted(text) };
   return { label: text === "" ? `${label} (empty)` : label, text };
-}
-
-/** Names a key or a prefix inside a sentence. */
-export function named(bytes: Uint8Array): string {
-  const shown = shownBytes(bytes);
-  return typeof shown === "string" ? quoted(shown) : `0x${shown.hex}`;
 }
 
 export function holds(text: string): Part {

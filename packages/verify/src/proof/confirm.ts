@@ -5,6 +5,7 @@
  */
 
 import { formatTxId, type TxId } from "@sealane/wire";
+import { readingOf } from "../keys/reading.js";
 import { falseProof } from "./errors.js";
 import type {
   Anchor,
@@ -17,6 +18,8 @@ import type {
   Recoveries,
   Recovery,
   Reference,
+  StateFacts,
+  Support,
 } from "./facts.js";
 
 /**
@@ -25,7 +28,7 @@ import type {
  */
 const UNDER_WAY_MS_MAX = 60_000;
 
-type Facts = Anchor & Recoveries & Confirmation & { readonly basis: Basis };
+type Facts = Anchor & Recoveries & Confirmation & Support & { readonly basis: Basis };
 
 /** @throws {ReceiptError} `false-proof`. */
 export async function confirmProof(facts: ProofFacts, reference: Reference | undefined): Promise<ProofFacts> {
@@ -85,9 +88,27 @@ export async function confirmExport(facts: ExportFacts, reference: Reference | u
   return { ...whole, isOver: facts.isOver || hasEnded, hasOlder: facts.hasOlder || answer.hasOlder };
 }
 
-function confirmed<F extends Facts>(facts: F, { type }: Reference, { recoveries }: Recoveries): F {
+/**
+ * Adds what a state of version 1 does not say. The proof of a key that never existed names every
+ * recovery up to its moment, and the codecs of that time.
+ */
+export async function confirmState(facts: StateFacts, reference: Reference | undefined): Promise<StateFacts> {
+  const { mayOmitRecoveries, ...others } = facts;
+  const isOpen = mayOmitRecoveries || readingOf(facts).doubt !== undefined;
+  if (reference === undefined || facts.standing === "former" || !isOpen) return facts;
+  // The root is newer than the moment, so it was no key then.
+  const answer = await reference.key({ map: facts.map, key: facts.root, at: { time: facts.at } });
+  if ("reason" in answer) return { ...facts, unconfirmed: answer.reason };
+  const { recoveries, keyCodecs = facts.keyCodecs } = answer;
+  return recoveries === undefined ? facts : { ...others, recoveries, keyCodecs };
+}
+
+function confirmed<F extends Facts>(facts: F, { type }: Reference, answer: KeyAnswer | PeriodAnswer): F {
+  const { recoveries } = answer;
+  // Without a statement, the codecs in a file are only the word of its signer.
+  const keyCodecs = (facts.statement && facts.keyCodecs) ?? answer.keyCodecs;
   const word = (basis: Basis | undefined): Basis => (basis === "ledger" ? basis : type);
-  const own = { ...facts, basis: word(facts.basis), confirmedBy: type, laterRecoveries: [] };
+  const own = { ...facts, keyCodecs, basis: word(facts.basis), confirmedBy: type, laterRecoveries: [] };
   if (recoveries === undefined || facts.recoveriesBasis === "ledger") return own;
   const isLater = ({ txId, to }: Recovery): boolean => txId.seqno > facts.last.seqno && (to ?? 0) >= facts.issuedAt;
   return {

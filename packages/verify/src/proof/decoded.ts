@@ -6,7 +6,7 @@ import { type CodecForm, fromUtf8, hex } from "@sealane/wire";
 import { shownBytes } from "./bytes.js";
 
 /** The first byte of the integer 0. */
-const ZERO = 0x80;
+export const INTEGER_ZERO = 0x80;
 
 export interface Decoded {
   /** JSON counts as text. The text of a tuple is a JSON array. */
@@ -58,15 +58,15 @@ function u64Of(bytes: Uint8Array): number | undefined {
 
 /** The first byte has the sign and the length. The digits of a negative number are inverted. */
 function integerOf([head = 0, ...rest]: Uint8Array): number | undefined {
-  const isNegative = head < ZERO;
+  const isNegative = head < INTEGER_ZERO;
   const digits = isNegative ? rest.map((digit) => 255 - digit) : rest;
-  const length = isNegative ? ZERO - 1 - head : head - ZERO;
+  const length = isNegative ? INTEGER_ZERO - 1 - head : head - INTEGER_ZERO;
   if (digits.length !== length || digits[0] === 0 || (isNegative && length === 0)) return undefined;
   return digits.reduce((sum, digit) => sum * 256 + digit, 0) * (isNegative ? -1 : 1);
 }
 
 /** Each part ends with the bytes 0 1. Inside a part, 0 2 stands for 0. */
-function partsOf(bytes: Uint8Array): Uint8Array[] | undefined {
+export function partsOf(bytes: Uint8Array): Uint8Array[] | undefined {
   const parts: Uint8Array[] = [];
   let part: number[] = [];
   for (let index = 0; index < bytes.length; index++) {

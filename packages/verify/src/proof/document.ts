@@ -2,8 +2,10 @@
  * The JSON of a proof, and of a page of an export or a state (docs/spec/proofs.md §4). The reader
  * is strict: it refuses unknown members. Only white space and the order of members may vary.
  */
+
 import { decodeText, InputError } from "@sealane/crypto/input";
 import { base64, fieldsOf, type TxId, utf8, WireError } from "@sealane/wire";
+import { type KeyCodec, keyCodecs } from "../keys/key-codec.js";
 import { ReceiptError } from "../receipt/errors.js";
 import { shownBytes } from "./bytes.js";
 import { canonicalJson, repeatsMember } from "./canonical-json.js";
@@ -35,6 +37,10 @@ export const EXPORT_FORMAT = "sealane/export/1";
 export const PROOF_FORMAT_2 = "sealane/proof/2";
 export const EXPORT_FORMAT_2 = "sealane/export/2";
 export const STATE_FORMAT = "sealane/state/1";
+/** A last page has the next version if it names the codecs of its keys. */
+const PROOF_FORMAT_3 = "sealane/proof/3";
+const EXPORT_FORMAT_3 = "sealane/export/3";
+const STATE_FORMAT_2 = "sealane/state/2";
 export const BUNDLE_FORMAT = "sealane/bundle/1";
 /** The longest proof or page. It leaves room for indentation, and for UTF-16. */
 export const PROOF_BYTES_MAX = 64 * 1_048_576;
@@ -167,18 +173,24 @@ const statePage = object({ ...ofState, ...common, transactions: list(stateTransa
 export const KEY_PROOFS: Formats<KeyProof> = new Map<unknown, Field<KeyProof>>([
   [PROOF_FORMAT, objectInOrder({ ...ofKey, ...common1 })],
   [PROOF_FORMAT_2, keyProof],
+  [PROOF_FORMAT_3, object({ ...ofKey, ...common, keyCodecs })],
 ]);
 export const EXPORT_PAGES: Formats<ExportPage> = new Map<unknown, Field<ExportPage>>([
   [EXPORT_FORMAT, objectInOrder({ ...ofPeriod, ...common1 })],
   [EXPORT_FORMAT_2, exportPage],
+  [EXPORT_FORMAT_3, object({ ...ofPeriod, ...common, keyCodecs })],
 ]);
-export const STATE_PAGES: Formats<StatePage> = new Map([[STATE_FORMAT, statePage]]);
+export const STATE_PAGES: Formats<StatePage> = new Map<unknown, Field<StatePage>>([
+  [STATE_FORMAT, statePage],
+  [STATE_FORMAT_2, object({ ...ofState, ...common, transactions: list(stateTransaction), keyCodecs })],
+]);
 const PAGES = new Map<unknown, Field<Page>>([...KEY_PROOFS, ...EXPORT_PAGES, ...STATE_PAGES]);
 
 type Formats<P> = ReadonlyMap<unknown, Field<P>>;
-export type KeyProof = TypeOf<typeof keyProof>;
-export type ExportPage = TypeOf<typeof exportPage>;
-export type StatePage = TypeOf<typeof statePage>;
+type WithCodecs = { readonly keyCodecs?: readonly KeyCodec[] | undefined };
+export type KeyProof = TypeOf<typeof keyProof> & WithCodecs;
+export type ExportPage = TypeOf<typeof exportPage> & WithCodecs;
+export type StatePage = TypeOf<typeof statePage> & WithCodecs;
 export type Page = KeyProof | ExportPage | StatePage;
 export type OpenedStatement = TypeOf<typeof statement>;
 export type OpenedTransaction = TypeOf<typeof stateTransaction>;
@@ -192,6 +204,11 @@ export interface ReadPage<P extends Page> {
   readonly page: P;
   /** What the service signs. No certificate and no COSE structure begins like these bytes. */
   readonly signed: Uint8Array;
+}
+
+export function formatWithCodecs(page: object): string {
+  if ("key" in page) return PROOF_FORMAT_3;
+  return "since" in page ? EXPORT_FORMAT_3 : STATE_FORMAT_2;
 }
 
 export function writePage(page: Page, sign: (bytes: Uint8Array) => Uint8Array): string {

@@ -1,6 +1,7 @@
 /** Verifies the changes of a map in a period, page by page (docs/spec/proofs.md §5.2). */
 
 import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
+import { ShownCodecs } from "../keys/reading.js";
 import { compareBytes } from "./bytes.js";
 import { confirmExport } from "./confirm.js";
 import { EXPORT_PAGES, type ExportPage, type OpenedStamp, type OpenedTransaction, readPage } from "./document.js";
@@ -31,6 +32,7 @@ interface Listed {
 export class ExportCheck {
   readonly #options: ProofOptions;
   readonly #pages: PageCheck;
+  readonly #codecs = new ShownCodecs();
   #page: ExportPage | undefined;
   #listed: Listed | undefined;
   #changes = 0;
@@ -65,6 +67,7 @@ export class ExportCheck {
     if (!isSameExport(this.#page ?? page, page)) throw falseProof("a page belongs to another export");
     await this.#pages.add(read);
     const changes = page.transactions.flatMap((transaction) => this.#follow(page, transaction));
+    if (page.prefix.length > 0) for (const change of changes) this.#codecs.add(change);
     this.#changes += changes.length;
     this.#page = { ...page, transactions: [] };
     this.#isAdding = false;
@@ -77,7 +80,7 @@ export class ExportCheck {
     if (page === undefined || page.next !== undefined) throw falseProof("its last pages are missing");
     this.#requireWhole(page);
     const rooted = await this.#pages.end(page);
-    const { map, prefix, since, until, issuedAt } = page;
+    const { map, prefix, since, until, issuedAt, keyCodecs } = page;
     const hasEnd = this.#listed !== undefined && this.#listed.time >= until;
     const start = prefix.length === 0 && hasEnd ? this.#start : undefined;
     const basis = start === "shown" ? "ledger" : rooted.word;
@@ -95,8 +98,9 @@ export class ExportCheck {
             isSelfContained,
             ...(start === "zero" && { isLinkedFromZero: true as const }),
           }
-        : { ...recordedFacts(page.statement, { ...period, type: "period" }, recoveries), isOver: true };
-    return confirmExport({ ...rooted.anchor, ...period, ...vouched }, this.#options.reference);
+        : { ...recordedFacts(page.statement, { ...period, keyCodecs, type: "period" }, recoveries), isOver: true };
+    const facts = { ...rooted.anchor, ...period, ...vouched, ...this.#codecs.facts(keyCodecs) };
+    return confirmExport(facts, this.#options.reference);
   }
 
   #follow(page: ExportPage, { txId, stamp }: OpenedTransaction): ProvenChange[] {

@@ -1,5 +1,7 @@
 /** What a proof or an export shows, and who vouches for each part (docs/spec/proofs.md §5). */
+
 import type { CodecForms, TxId } from "@sealane/wire";
+import type { KeyCodec } from "../keys/key-codec.js";
 import type { Standing } from "../standing.js";
 import type { Moment } from "./document.js";
 
@@ -32,6 +34,8 @@ export interface StateFacts extends Anchor, Recoveries, Confirmation, Support {
   readonly keys: number;
   /** How many further keys had a value that a release before 0.3.0 wrote. None can be shown. */
   readonly older: number;
+  /** The file has a format that names only the recoveries whose lost time includes `at`. */
+  readonly mayOmitRecoveries?: true;
   readonly basis: Basis;
 }
 
@@ -41,6 +45,11 @@ export interface Support {
   readonly statement?: { readonly txId: TxId; readonly time: number };
   /** Whether the entries in the file show all that it says, so that no signer's word is needed. */
   readonly isSelfContained?: boolean;
+  /**
+   * The codecs that the keys of the map had in the file's time, if the file names them. The list is
+   * empty if the map never had an entry.
+   */
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
   /** The records of the callers, if the file has them. */
   readonly callers?: SidePart;
 }
@@ -182,9 +191,9 @@ export interface Reference {
   ): Promise<PeriodAnswer | NoAnswer>;
 }
 
-export type KeyAnswer = Pick<ProofFacts, "change" | "older" | "next" | "issuedAt" | "recoveries">;
+export type KeyAnswer = Pick<ProofFacts, "change" | "older" | "next" | "issuedAt" | "recoveries" | "keyCodecs">;
 
-export type PeriodAnswer = Pick<ExportFacts, "isOver" | "hasOlder" | "issuedAt" | "recoveries">;
+export type PeriodAnswer = Pick<ExportFacts, "isOver" | "hasOlder" | "issuedAt" | "recoveries" | "keyCodecs">;
 
 export interface NoAnswer {
   /** Continues the sentence "It was not confirmed: …", and says what to do. */

@@ -12,7 +12,7 @@ import type { ProofOptions } from "./page-check.js";
 
 export const FORMER_SERVICES_MAP = "public:sealane.service.former";
 /** The view of a ledger's first entry. */
-const FIRST_VIEW = 2;
+export const FIRST_VIEW = 2;
 
 /**
  * @param page - The last one.

@@ -1,12 +1,15 @@
 /** Verifies the values of a map at a moment, page by page (docs/spec/proofs.md §5.7). */
+
 import { equalBytes } from "@sealane/wire";
+import { ShownCodecs } from "../keys/reading.js";
 import { DIGEST_BYTES } from "../merkle/tree.js";
 import { compareBytes } from "./bytes.js";
+import { confirmState } from "./confirm.js";
 import { type OpenedTransaction, readPage, STATE_PAGES, type StatePage } from "./document.js";
 import { falseProof, malformed } from "./errors.js";
 import type { ProvenChange, StateFacts } from "./facts.js";
 import { PageCheck, type ProofOptions, provenChange } from "./page-check.js";
-import { checkRecoveries } from "./recoveries.js";
+import { checkRecoveries, FIRST_VIEW } from "./recoveries.js";
 import { parseStatement, recordedFacts, stateDigestBytes } from "./statement.js";
 
 /**
@@ -16,6 +19,7 @@ import { parseStatement, recordedFacts, stateDigestBytes } from "./statement.js"
 export class StateCheck {
   readonly #options: ProofOptions;
   readonly #pages: PageCheck;
+  readonly #codecs = new ShownCodecs();
   #page: StatePage | undefined;
   #last: ProvenChange | undefined;
   #keys = 0;
@@ -56,6 +60,7 @@ export class StateCheck {
         throw falseProof("it lists a key twice");
       this.#digest = await this.#options.crypto.sha256(stateDigestBytes(this.#digest, txId.seqno, key));
       this.#last = value;
+      if (prefix.length > 0) this.#codecs.add(value);
     }
     this.#keys += values.length;
     this.#page = { ...page, transactions: [] };
@@ -70,11 +75,15 @@ export class StateCheck {
     if (page.statement === undefined) throw malformed("a state needs a statement");
     const rooted = await this.#pages.end(page);
     const recoveries = await checkRecoveries(this.#options, page, rooted);
-    const { map, prefix, at } = page;
+    const { map, prefix, at, keyCodecs } = page;
     const recorded = parseStatement(page.statement.text);
     const found = { map, prefix, keys: this.#keys, older: recorded.type === "state" ? recorded.older : 0 };
-    const claim = { ...found, type: "state", until: at + 1, digest: this.#digest } as const;
-    return { ...rooted.anchor, ...found, at, ...recordedFacts(page.statement, claim, recoveries) };
+    const claim = { ...found, keyCodecs, type: "state", until: at + 1, digest: this.#digest } as const;
+    const vouched = recordedFacts(page.statement, claim, recoveries);
+    const facts = { ...rooted.anchor, ...found, at, ...vouched, ...this.#codecs.facts(keyCodecs) };
+    if (keyCodecs !== undefined) return facts;
+    const open = page.statement.txId.view !== FIRST_VIEW && { mayOmitRecoveries: true as const };
+    return confirmState({ ...facts, ...open }, this.#options.reference);
   }
 
   #requireSound(): void {

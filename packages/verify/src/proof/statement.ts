@@ -2,8 +2,10 @@
  * What a primary writes into the ledger about what did not happen (docs/spec/proofs.md §5.6).
  * Any copy of a disk can sign such a statement, but only one ledger is the one that witnesses sign.
  */
+
 import { sha256 } from "@noble/hashes/sha2.js";
 import { concatBytes, fieldsOf, hex, STATEMENT_PREFIX, type TxId, utf8, WireError } from "@sealane/wire";
+import { keyCodecs } from "../keys/key-codec.js";
 import { canonicalJson } from "./canonical-json.js";
 import type { OpenedStatement } from "./document.js";
 import { falseProof, malformed } from "./errors.js";
@@ -12,13 +14,15 @@ import { bytes, digest, type Field, flag, list, number, object, optional, salt, 
 import { putU32 } from "./preimages.js";
 
 const FORMAT = "sealane/statement/1";
+/** It has `keyCodecs`. For a state, it names every earlier recovery. */
+const FORMAT_2 = "sealane/statement/2";
 
 /** `recoveries` has the seqnos of those that the page names. */
 export type Claim = OwnClaim & { readonly recoveries: readonly number[] };
-type RecordedFacts = Required<Recoveries & Omit<Support, "callers">> & { readonly basis: "ledger" };
+type RecordedFacts = Required<Recoveries & Omit<Support, "callers" | "keyCodecs">> & { readonly basis: "ledger" };
 
 /** Times are in ms since 1970. Changes at `until` and later do not count. */
-type OwnClaim = { readonly map: string } & (
+type OwnClaim = { readonly map: string; readonly keyCodecs?: Support["keyCodecs"] } & (
   | {
       readonly type: "key";
       readonly key: Uint8Array;
@@ -49,7 +53,7 @@ type OwnClaim = { readonly map: string } & (
 /** The salt has 16 secret bytes, so that nobody can test a guess against the digest. */
 export type Statement = Claim & { readonly salt: Uint8Array };
 
-const shared = { format: text, type: text, salt, map: text, recoveries: list(number) };
+const shared = { format: text, type: text, salt, map: text, recoveries: list(number), keyCodecs: optional(keyCodecs) };
 const FIELDS = new Map<unknown, Field<object>>([
   ["key", object({ ...shared, key: bytes, change: number, at: optional(txId), until: optional(time) })],
   ["period", object({ ...shared, prefix: bytes, since: time, until: time, changes: number, hasOlder: flag })],
@@ -57,7 +61,9 @@ const FIELDS = new Map<unknown, Field<object>>([
 ]);
 
 export function statementText(statement: Statement): string {
-  return canonicalJson(FIELDS.get(statement.type)?.write({ ...statement, format: FORMAT }));
+  return canonicalJson(
+    FIELDS.get(statement.type)?.write({ ...statement, format: statement.keyCodecs ? FORMAT_2 : FORMAT }),
+  );
 }
 
 /** @throws {ReceiptError} `malformed`, also for another spelling than that of `statementText`. */

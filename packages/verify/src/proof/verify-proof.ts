@@ -35,7 +35,7 @@ export async function verifyProof(proof: Uint8Array | string, options: ProofOpti
   await check.add(read);
   const rooted = await check.end(page);
 
-  const { map, key, at, transactions } = page;
+  const { map, key, at, transactions, keyCodecs } = page;
   const until = transactions.filter((each) => !isAfter(each, at));
   const later = transactions.filter((each) => isAfter(each, at));
   const [last] = until;
@@ -57,13 +57,13 @@ export async function verifyProof(proof: Uint8Array | string, options: ProofOpti
   if (atTx !== undefined && (atTx.view < (views.first ?? 0) || atTx.view > (views.last ?? atTx.view)))
     throw falseProof("its moment is not a transaction of this ledger");
   const recoveries = await checkRecoveries(options, page, rooted, views);
-  const facts = { ...rooted.anchor, map, key, at, change, older, next, ...recoveries };
+  const facts = { ...rooted.anchor, map, key, at, change, older, next, ...recoveries, ...(keyCodecs && { keyCodecs }) };
   if (page.statement === undefined) {
     const isSelfContained = (isLinked || isAtChange) && recoveries.recoveriesBasis === "ledger";
     return confirmProof({ ...facts, basis: isLinked ? "ledger" : rooted.word, isSelfContained }, options.reference);
   }
   const end = atTx ? { at: atTx } : { until: at !== undefined && "time" in at ? at.time + 1 : page.issuedAt };
-  const claim = { type: "key", map, key, change: last?.txId.seqno ?? 0, ...end } as const;
+  const claim = { type: "key", map, key, keyCodecs, change: last?.txId.seqno ?? 0, ...end } as const;
   return confirmProof({ ...facts, ...recordedFacts(page.statement, claim, recoveries) }, options.reference);
 }
 

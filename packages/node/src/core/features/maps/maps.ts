@@ -99,7 +99,9 @@ export function maps(parts: NodeParts, questions: Questions): Feature {
       },
     ),
     "GET /node/maps/:map/history": route(["key", "key64", ...HISTORY, "at"], (asking, shown, query) => {
-      const form = shown.namesCodecs ? presentCodecs(state, shown.map)?.codecs.key : undefined;
+      // A proof encodes the key itself, with the codec of its moment.
+      const isTyped = shown.namesCodecs && !isTrue(query, "proof");
+      const form = isTyped ? presentCodecs(state, shown.map)?.codecs.key : undefined;
       const given = bytesIn(query, "key");
       const key = query.key === undefined || form === undefined ? given : typedKey(query.key, form);
       if (key === undefined) throw malformed('A history needs the parameter "key", or "key64" with base64.');

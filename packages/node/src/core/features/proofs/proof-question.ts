@@ -4,10 +4,7 @@ import { LedgerError } from "@sealane/ledger";
 import {
   type Draft,
   draftKeyProof,
-  type ExportQuestion,
-  firstStamp,
   type LaterLinks,
-  lastChangeOf,
   lastTime,
   makeExportPage,
   makeKeyProof,
@@ -21,16 +18,16 @@ import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { malformed, overloaded, RequestError } from "../../../base/errors.js";
 import { isSerializable } from "../../../base/query.js";
 import { formatsIn, takesAnyData } from "../../../base/tables.js";
-import { around, type Moment } from "../../past/key-history.js";
+import type { Moment } from "../../past/key-history.js";
 import type { Query } from "../../past/parameters.js";
 import { isTrue, momentIn, periodIn } from "../../past/parameters.js";
-import type { Asking, Past } from "../../past/past.js";
-import { latestTime, NotYetError, requirePassed, textAnswer, trailIn } from "../../past/past.js";
+import type { Asking } from "../../past/past.js";
+import { latestTime, NotYetError, requirePassed, textAnswer } from "../../past/past.js";
 import type { Question, Search } from "../../past/searches.js";
-import type { Trail } from "../../past/trail.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { formerServices } from "../../state/tables.js";
 import { type RecordingPlan, recording, UPGRADE } from "./recording.js";
+import { keySubject, prefixSubject } from "./subject.js";
 
 /** What the service signs in a receipt in COSE form. */
 const SIGNATURE_SUBJECT = "sealane/ledger/signature";
@@ -53,16 +50,17 @@ export function proofQuestion(asking: Asking, history: KeyHistory | MapHistory, 
   const { parts, past } = asking;
   const { log } = parts;
   const { proofVersion = "1" } = query;
-  if (proofVersion !== "1" && proofVersion !== "2") throw malformed('The parameter "proofVersion" must be 1 or 2.');
+  if (!["1", "2", "3"].includes(proofVersion)) throw malformed('The parameter "proofVersion" must be 1, 2 or 3.');
   const isState = "prefix" in history && query.at !== undefined;
   if (isTrue(query, "record") || isState) {
-    if (proofVersion !== "2")
-      throw malformed(`The parameter "${isState ? "at" : "record"}" needs "proofVersion=2" here. Add it.`);
+    if (proofVersion === "1")
+      throw malformed(`The parameter "${isState ? "at" : "record"}" needs "proofVersion=3" here. Add it.`);
     return recordedQuestion(asking, history, query);
   }
   // A node that has not asked the others may be far behind. It vouches only for what it has seen.
   const now = (isSerializable(query) ? lastTime(past.state) : undefined) ?? latestTime(asking);
-  const plan = "prefix" in history ? planExport(past, history, query, now) : planKeyProof(asking, history, query, now);
+  const plan =
+    "prefix" in history ? planExport(asking, history, query, now) : planKeyProof(asking, history, query, now);
   const written = log.lastTxId.seqno;
   return {
     what: "the entries for this proof",
@@ -112,7 +110,7 @@ function* explainingSize(search: Search): Search {
     return yield* search;
   } catch (error) {
     if (!(error instanceof LedgerError && error.code === "too-large")) throw error;
-    const advice = 'Use a newer client, or add the parameter "proofVersion=2".';
+    const advice = 'Use a newer client, or add the parameter "proofVersion=3".';
     throw new RequestError("too-large", `A value is too large for version 1 of proofs. ${advice}`);
   }
 }
@@ -122,64 +120,59 @@ export function serviceSigner({ log, machine }: NodeParts, nowMs: number): Servi
   return { keyPair, issuer, subject: SIGNATURE_SUBJECT, issuedAt: Math.floor(machine.agreedTime(nowMs) / 1_000) };
 }
 
-function planKeyProof(asking: Asking, { map, key }: KeyHistory, query: Query, now: number): ProofPlan {
+function planKeyProof(asking: Asking, history: KeyHistory, query: Query, now: number): ProofPlan {
   const at = momentIn(query);
   if (at !== undefined) requirePassed(asking, at, now);
-  function* search(prover: Prover, recoveries: Recoveries, trail: Trail): Search {
-    const changes = yield* around(trail, at, true);
-    return textAnswer(yield* makeKeyProof(prover, { map, key, at, ...changes, recoveries }));
+  function* search(prover: Prover, recoveries: Recoveries, subject: ReturnType<typeof keySubject>): Search {
+    return textAnswer(yield* makeKeyProof(prover, { ...(yield* subject), recoveries }));
   }
   return {
     time: at !== undefined && "time" in at ? at.time : undefined,
-    begin: (prover, recoveries) => search(prover, recoveries, trailIn(asking.past, { map, key })),
+    begin: (prover, recoveries) => search(prover, recoveries, keySubject(asking, history, query, { at })),
   };
 }
 
-function planExport({ state }: Past, { map, prefix }: MapHistory, query: Query, now: number): ProofPlan {
-  const period = { map, prefix, ...periodIn(query), cursor: query.cursor };
+function planExport(asking: Asking, history: MapHistory, query: Query, now: number): ProofPlan {
+  const period = { ...periodIn(query), cursor: query.cursor };
   if (period.since > now) throw new NotYetError("since", period.since, now);
-  function* search(question: ExportQuestion, prover: Prover): Search {
-    return textAnswer(yield* explainingCursor(makeExportPage(prover, question)));
+  function* search(prover: Prover, recoveries: Recoveries, subject: ReturnType<typeof prefixSubject>): Search {
+    return textAnswer(yield* explainingCursor(makeExportPage(prover, { ...period, ...(yield* subject), recoveries })));
   }
   return {
     time: period.until <= now ? period.until - 1 : undefined,
-    begin(prover, recoveries) {
-      const question = { ...period, recoveries, lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) };
-      return search(question, prover);
-    },
+    begin: (prover, recoveries) => search(prover, recoveries, prefixSubject(asking, history, query, period)),
   };
 }
 
-function planRecordedProof(asking: Asking, { map, key }: KeyHistory, query: Query): RecordingPlan {
+function planRecordedProof(asking: Asking, history: KeyHistory, query: Query): RecordingPlan {
   const at = momentIn(query);
   if (at !== undefined) requireNearlyPassed(asking, at);
   return {
     until: at !== undefined && "time" in at ? at.time + 1 : undefined,
     *begin(prover) {
       const recoveries = recoveriesOf(asking.parts);
-      const changes = yield* around(trailIn(asking.past, { map, key }), at, true);
-      return yield* draftKeyProof(prover, { map, key, at, ...changes, recoveries });
+      // A statement about the present ends before the current ms, whose changes the proof shows.
+      const subject = yield* keySubject(asking, history, query, { at, from: at ?? { time: prover.now - 1 } });
+      return yield* draftKeyProof(prover, { ...subject, recoveries });
     },
   };
 }
 
-function planRecordedExport(asking: Asking, { map, prefix }: MapHistory, query: Query): RecordingPlan {
-  const { state } = asking.past;
-  const period = { map, prefix, ...periodIn(query), cursor: query.cursor };
+function planRecordedExport(asking: Asking, history: MapHistory, query: Query): RecordingPlan {
+  const period = { ...periodIn(query), cursor: query.cursor };
   if (period.until > latestTime(asking) + EARLY_MS_MAX)
     throw new NotYetError("until", period.until, latestTime(asking));
   return {
     until: period.until,
-    begin(prover) {
-      const known = { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) };
-      return explainingCursor(
-        makeRecordedExportPage(prover, { ...period, ...known, recoveries: recoveriesOf(asking.parts) }),
-      );
+    *begin(prover) {
+      const recoveries = recoveriesOf(asking.parts);
+      const subject = yield* prefixSubject(asking, history, query, period);
+      return yield* explainingCursor(makeRecordedExportPage(prover, { ...period, ...subject, recoveries }));
     },
   };
 }
 
-function planState(asking: Asking, { map, prefix }: MapHistory, query: Query): RecordingPlan {
+function planState(asking: Asking, history: MapHistory, query: Query): RecordingPlan {
   const { parts, keptLinks, nowMs } = asking;
   const moment = momentIn(query);
   if (moment === undefined || "txId" in moment)
@@ -189,13 +182,14 @@ function planState(asking: Asking, { map, prefix }: MapHistory, query: Query): R
   if (query.record === "false") throw malformed('A state is always recorded. Leave out the parameter "record".');
   requireNearlyPassed(asking, moment);
   const state = parts.log.store.read("committed");
-  const question = { map, prefix, at: moment.time, cursor: query.cursor, state, listMap: state.entries.bind(state) };
+  const question = { at: moment.time, cursor: query.cursor, state, listMap: state.entries.bind(state) };
 
   function* begin(prover: Prover): Search<string | Draft> {
+    const subject = yield* prefixSubject(asking, history, query, { time: question.at });
     const taken: { id?: string; links?: LaterLinks } = {};
     const linksFor = (id: string): LaterLinks => Object.assign(taken, { id, links: keptLinks.take(id) }).links;
     const page = yield* explainingCursor(
-      makeStatePage(prover, { ...question, recoveries: recoveriesOf(parts), linksFor }),
+      makeStatePage(prover, { ...question, ...subject, recoveries: recoveriesOf(parts), linksFor }),
     );
     const { id = "", links } = taken;
     if (typeof page === "string" && links !== undefined && !keptLinks.keep(id, links, nowMs) && links.hasScanned)

@@ -2,6 +2,7 @@
  * On the primary: writes the statements that nodes have worked out (docs/spec/node.md §5.9). The
  * node has checked its committed entries. The primary checks those after them.
  */
+
 import {
   type Claim,
   lastChangeOf,
@@ -12,7 +13,8 @@ import {
   statementWrites,
   trailHead,
 } from "@sealane/ledger/append";
-import { formatTxId, parseTxId } from "@sealane/wire";
+import { PRESENT_CODECS_TABLE } from "@sealane/ledger/internal";
+import { formatTxId, parseTxId, utf8 } from "@sealane/wire";
 import { applySchema, parseExactJson } from "@sealane/wire/api";
 import { shape } from "@sealane/wire/internal";
 import { callersNote } from "../../../app/migration-runs.js";
@@ -87,5 +89,7 @@ function claimIn(text: string): Claim {
 /** No entry after this one changes what the claim is about. */
 function lastChangeFor(state: StampedState, claim: Claim): number {
   const ofMap = lastChangeOf(state, claim.map);
-  return claim.type === "key" ? Math.min(ofMap, trailHead(state, claim.map, claim.key)) : ofMap;
+  if (claim.type !== "key" || claim.keyCodecs?.length === 0) return ofMap;
+  const ofCodecs = state.versionOf(PRESENT_CODECS_TABLE, utf8(claim.map))?.seqno ?? 0;
+  return Math.max(ofCodecs, Math.min(ofMap, trailHead(state, claim.map, claim.key)));
 }

@@ -1,0 +1,60 @@
+/** Says which map and which keys a file is about, and what its codecs leave open. */
+import type { Asked } from "../asked.js";
+import { askedBytes, keyText } from "../keys/asked-key.js";
+import { codecsText, RECORDS_MAP } from "../keys/key-codec.js";
+import { type Reading, readingOf } from "../keys/reading.js";
+import { typedText } from "../keys/typed-key.js";
+import type { PagedFacts } from "../level.js";
+import { quoted } from "../visible-text.js";
+import { bytesField, type Field, holds, limit, type Part } from "./words.js";
+
+interface KeyWords {
+  /** The key or the prefix. A whole map has none. */
+  readonly fields: readonly Field[];
+  readonly name: string;
+  /** It continues a headline, and is empty for records. */
+  readonly inMap: string;
+  /** It ends a headline. A file that has it is `limited`. */
+  readonly doubt: string;
+  readonly parts: readonly Part[];
+}
+
+export function keyWords(facts: PagedFacts, asked: Asked = {}): KeyWords {
+  const reading = readingOf(facts);
+  const { part, bytes, codecs, isEmpty } = reading;
+  const isWholeMap = part === "prefix" && bytes.length === 0;
+  const words = {
+    fields: isWholeMap ? [] : [keyField(reading)],
+    name: keyText(reading),
+    inMap: facts.map === RECORDS_MAP ? "" : ` in the map ${quoted(facts.map)}`,
+    doubt: "",
+  };
+  const had = `The keys of this map had the codec ${codecsText(codecs)} then`;
+  if (codecs.length === 0) {
+    const inMap = ` in the map ${quoted(facts.map)}, which never had an entry`;
+    return { ...words, inMap, parts: [limit("Nothing had ever been written to this map. Check its name.")] };
+  }
+  if (reading.doubt === "foreign") {
+    const parts = [limit(`${had}, which never writes these bytes. Ask for a file about the ${part} in that form.`)];
+    return { ...words, doubt: ", but the keys of that map had another form", parts };
+  }
+  if (reading.doubt === undefined || askedBytes(reading, asked[part]) !== undefined) {
+    const isTelling = isEmpty && !isWholeMap && facts.keyCodecs !== undefined && !codecs.includes(null);
+    return { ...words, parts: isTelling ? [holds(`${had}. The file is about keys in that form.`)] : [] };
+  }
+  const advice =
+    reading.doubt === "mixed"
+      ? `${had}. Ask for the whole map, or for a time that has only one codec.`
+      : `The file does not name the codec of this map's keys. A new file or a check against the service can name a built-in one. If you know the bytes of your ${part}, ask for them as {"hex":"…"}.`;
+  return { ...words, doubt: `, but this ${part} may have had another form`, parts: [limit(advice)] };
+}
+
+function keyField(reading: Reading): Field {
+  const { part, bytes, codecs, doubt } = reading;
+  const label = part === "key" ? "Key" : "Key prefix";
+  if (doubt === "foreign") return bytesField(label, bytes, "bytes");
+  const codec = codecs.find((each) => typedText(bytes, each, part) !== undefined) ?? "plain";
+  if (part === "key" || codec === "bytes") return bytesField(label, bytes, codec === "plain" ? undefined : codec);
+  const text = keyText(reading);
+  return /^("|0x)/.test(text) ? bytesField(label, bytes) : { label: `${label} (${codecsText([codec])})`, text };
+}
