@@ -96,6 +96,8 @@ export class StampedLedger {
   firstHeld = 1;
   /** Without it, a state reads every entry. */
   listMap: StateQuestion["listMap"] = (map, range) => this.state.entries(map, range);
+  /** With them, last pages have the version that names them. */
+  keyCodecs: StateQuestion["keyCodecs"];
   /** Changes what the primary records, as a dishonest one can. */
   lie: (claim: Claim) => Claim = (claim) => claim;
 
@@ -189,12 +191,29 @@ export class StampedLedger {
 
   proof(map: string, key: string, at?: Moment, around = this.around(map, key, at)): string {
     const [change, next] = [around.change, around.next].map((each) => each && this.entries[each.txId.seqno - 1]);
-    return this.run(makeKeyProof(this.prover, { map, key: utf8(key), at, change, next, recoveries: this.recoveries }));
+    return this.run(
+      makeKeyProof(this.prover, {
+        map,
+        key: utf8(key),
+        at,
+        change,
+        next,
+        keyCodecs: this.keyCodecs,
+        recoveries: this.recoveries,
+      }),
+    );
   }
 
   pages(map: string, since: number, until: number, prefix = ""): string[] {
     const { prover, state } = this;
-    const question = { map, prefix: utf8(prefix), since, until, recoveries: this.recoveries };
+    const question = {
+      map,
+      prefix: utf8(prefix),
+      since,
+      until,
+      keyCodecs: this.keyCodecs,
+      recoveries: this.recoveries,
+    };
     const known = { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) };
     const pages: string[] = [];
     let cursor: string | undefined;
@@ -216,13 +235,28 @@ export class StampedLedger {
   recordedProof(map: string, key: string, at?: Moment, around = this.around(map, key, at)): string {
     if (at !== undefined && "time" in at) this.now = Math.max(this.now, at.time + 1);
     const [change, next] = [around.change, around.next].map((each) => each && this.entries[each.txId.seqno - 1]);
-    const question = { map, key: utf8(key), at, change, next, recoveries: this.recoveries ?? [] };
+    const question = {
+      map,
+      key: utf8(key),
+      at,
+      change,
+      next,
+      keyCodecs: this.keyCodecs,
+      recoveries: this.recoveries ?? [],
+    };
     return this.finish(this.run(draftKeyProof(this.prover, question)));
   }
 
   recordedPages(map: string, since: number, until: number, prefix = "", from?: string): string[] {
     this.now = Math.max(this.now, until);
-    const question = { map, prefix: utf8(prefix), since, until, recoveries: this.recoveries ?? [] };
+    const question = {
+      map,
+      prefix: utf8(prefix),
+      since,
+      until,
+      keyCodecs: this.keyCodecs,
+      recoveries: this.recoveries ?? [],
+    };
     const known = { lastChange: lastChangeOf(this.state, map), firstStamp: firstStamp(this.state) };
     return [...this.#follow((cursor = from) => makeRecordedExportPage(this.prover, { ...question, ...known, cursor }))];
   }
@@ -236,7 +270,15 @@ export class StampedLedger {
     this.now = Math.max(this.now, at + 1);
     if ((lastTime(this.state) ?? 0) <= at) this.append([]);
     const { state, listMap } = this;
-    const question = { map, prefix: utf8(prefix), at, state, listMap, recoveries: this.recoveries ?? [] };
+    const question = {
+      map,
+      prefix: utf8(prefix),
+      at,
+      state,
+      listMap,
+      keyCodecs: this.keyCodecs,
+      recoveries: this.recoveries ?? [],
+    };
     return this.#follow((cursor) => makeStatePage(this.prover, { ...question, cursor, linksFor: () => links }));
   }
 

@@ -114,7 +114,7 @@ describe("a recorded proof", () => {
     ["history?key=a&record=true", 'needs "proof=true"'],
     ["changes?record=true", 'needs "proof=true"'],
     [`changes?at=${minute(0)}`, 'needs "proof=true"'],
-    ["history?key=a&proof=true&record=true", 'needs "proofVersion=2"'],
+    ["history?key=a&proof=true&record=true", 'needs "proofVersion=3"'],
     ["history?key=a&proof=true&proofVersion=2&record=yes", 'must be "true" or "false"'],
     [`changes?${STATE}2.1`, "needs a time"],
     [`changes?${STATE}${minute(0)}&since=${minute(0)}`, 'does not go with "at"'],

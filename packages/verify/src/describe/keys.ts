@@ -8,6 +8,8 @@ import type { PagedFacts } from "../level.js";
 import { quoted } from "../visible-text.js";
 import { bytesField, type Field, holds, limit, type Part } from "./words.js";
 
+const EARLIER_FORM = "If a migration has brought that codec, the changes before it need a file of their own.";
+
 interface KeyWords {
   /** The key or the prefix. A whole map has none. */
   readonly fields: readonly Field[];
@@ -40,7 +42,7 @@ export function keyWords(facts: PagedFacts, asked: Asked = {}): KeyWords {
   }
   if (reading.doubt === undefined || askedBytes(reading, asked[part]) !== undefined) {
     const isTelling = isEmpty && !isWholeMap && facts.keyCodecs !== undefined && !codecs.includes(null);
-    return { ...words, parts: isTelling ? [holds(`${had}. The file is about keys in that form.`)] : [] };
+    return { ...words, parts: isTelling ? [holds(`${had}. ${EARLIER_FORM}`)] : [] };
   }
   const advice =
     reading.doubt === "mixed"

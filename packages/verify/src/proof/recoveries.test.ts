@@ -2,7 +2,8 @@ import { fromUtf8, parseTxId, utf8 } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
 import { checkExport, resigned, StampedLedger, trust } from "../../../ledger/test/stamped.js";
 import { AuditFileCheck } from "../audit-file/events.js";
-import { describeExport, describeProof } from "../describe/pages.js";
+import { describeExport, describeProof, describeState } from "../describe/pages.js";
+import { StateCheck } from "./state-check.js";
 import { verifyProof } from "./verify-proof.js";
 
 const FALSE = { code: "false-proof" };
@@ -23,7 +24,44 @@ const [FIRST, SECOND] = [
   [6_000, 8_000],
 ];
 
+async function stateOf(pages, reference?) {
+  const check = new StateCheck({ ...trust, reference });
+  for (const page of pages) await check.add(page);
+  return check.end();
+}
+
 describe("a recovery", () => {
+  test.each([
+    [2_999, []],
+    [3_000, [FIRST]],
+    [10_500, [FIRST, SECOND]],
+  ])("is named by the state at %i ms if it began before", async (time, expected) => {
+    const facts = await stateOf(Object.assign(story(), { keyCodecs: ["plain"] }).statePages("m", time));
+    expect([timesOf(facts), describeState(facts).isWhole]).toEqual([expected, expected.length === 0]);
+  });
+
+  test("limits a file until the reader accepts that very one, and stays in the headline", async () => {
+    const own = Object.assign(story(), { keyCodecs: ["plain"] });
+    for (const [describe, facts] of [
+      [describeState, await stateOf(own.statePages("m", 10_500))],
+      [describeProof, await verifyProof(own.proof("m", "never"), trust)],
+      [describeExport, (await checkExport(own.pages("m", 0, 10_000))).facts],
+    ]) {
+      for (const acceptedRecoveries of [[], ["3.5"], ["4.7"], ["3.5", "3.7"]])
+        expect(describe(facts, { acceptedRecoveries }).isWhole).toBe(false);
+      const { title, isWhole } = describe(facts, { acceptedRecoveries: ["3.5", "4.7"] });
+      expect([isWhole, title]).toEqual([true, expect.stringContaining("the accepted recoveries 3.5, 4.7")]);
+    }
+  });
+
+  test("that a state of version 1 leaves out comes from a reference", async () => {
+    const pages = Object.assign(story(), { recoveries: [] }).statePages("m", 10_500);
+    expect(describeState(await stateOf(pages)).title).toContain("unless an earlier restore has lost writes");
+    const key = ({ at }) => verifyProof(ledger.proof("m", "never", at), trust);
+    expect(timesOf(await stateOf(pages, { key }))).toEqual([FIRST, SECOND]);
+    expect(describeState(await stateOf(pages, { key: () => ({ reason: "no right" }) })).isWhole).toBe(false);
+  });
+
   test.each([
     [2_999, []],
     [3_000, [FIRST]],
@@ -51,6 +89,7 @@ describe("a recovery", () => {
     [8_000, 11_000, [SECOND]],
     [8_001, 11_000, []],
   ])("is named by the period from %i to %i ms only if they overlap", async (since, until, expected) => {
+    const ledger = Object.assign(story(), { keyCodecs: ["plain"] });
     for (const [map, prefix] of [
       ["m", ""],
       ["m", "z"],
