@@ -6,6 +6,8 @@ import { constants, createHash, verify, X509Certificate } from "node:crypto";
 import { concatBytes, equalBytes, fromUtf8 } from "@sealane/wire";
 import * as asn1 from "asn1js";
 import { badTimestamp, damaged, Item, TAG } from "./asn1.js";
+import { Certificate, isValidAt, RSA_PSS } from "./certificate.js";
+import { refusalIn } from "./refusal.js";
 
 const SHA_256 = "2.16.840.1.101.3.4.2.1";
 const HASHES: Readonly<Record<string, string>> = {
@@ -19,13 +21,9 @@ const CONTENT_TYPE = "1.2.840.113549.1.9.3";
 const MESSAGE_DIGEST = "1.2.840.113549.1.9.4";
 const SIGNING_CERTIFICATE = "1.2.840.113549.1.9.16.2.12";
 const SIGNING_CERTIFICATE_2 = "1.2.840.113549.1.9.16.2.47";
-const RSA_PSS = "1.2.840.113549.1.1.10";
-const EXTENDED_KEY_USAGE = "2.5.29.37";
-const TIME_STAMPING = "1.3.6.1.5.5.7.3.8";
-const RSA_BITS_MIN = 2_048;
 const CERTIFICATES_MAX = 16;
-/** The tags [0] and [3] of a constructed value, and [0] and [1] of a primitive one. */
-const [FIRST, EXTENSIONS, MILLIS, MICROS] = [0xa0, 0xa3, 0x80, 0x81];
+/** These are the tags [0] and [1] of a primitive value. */
+const [MILLIS, MICROS] = [0x80, 0x81];
 
 export interface Token {
   /** The authority's `genTime`, in ms since 1970. */
@@ -38,8 +36,11 @@ export interface Token {
   readonly certificates: readonly X509Certificate[];
 }
 
-/** @param nonce - Its first byte must be 0x01 to 0x7f, so that it is a positive integer in DER. */
-export function timestampRequest(text: Uint8Array, nonce: Uint8Array): Uint8Array {
+/**
+ * @param nonce - Its first byte must be 0x01 to 0x7f, so that it is a positive integer in DER.
+ * @param policy - The OID of the policy to ask for. Default: the authority chooses.
+ */
+export function timestampRequest(text: Uint8Array, nonce: Uint8Array, policy?: string): Uint8Array {
   const sequence = (...value: asn1.AsnType[]) => new asn1.Sequence({ value });
   const algorithm = sequence(new asn1.ObjectIdentifier({ value: SHA_256 }), new asn1.Null());
   const imprint = sequence(algorithm, new asn1.OctetString({ valueHex: digestOf("sha256", text) }));
@@ -47,6 +48,7 @@ export function timestampRequest(text: Uint8Array, nonce: Uint8Array): Uint8Arra
   const request = sequence(
     new asn1.Integer({ value: 1 }),
     imprint,
+    ...(policy === undefined ? [] : [new asn1.ObjectIdentifier({ value: policy })]),
     new asn1.Integer({ valueHex: nonce }),
     wantsCertificate,
   );
@@ -56,19 +58,20 @@ export function timestampRequest(text: Uint8Array, nonce: Uint8Array): Uint8Arra
 /**
  * Checks that the answer is a time stamp of this text, and that a certificate for time stamps has
  * signed it. **Anybody can make such a certificate.**
+ * @param policy - The OID of a policy that the time stamp must have.
  * @throws {WitnessError} `bad-timestamp`.
  */
-export function readTimestamp(answer: Uint8Array, text: Uint8Array): Token {
+export function readTimestamp(answer: Uint8Array, text: Uint8Array, policy?: string): Token {
   const response = Item.parse(answer);
-  const status = response.at(0, 0).number;
-  if (status > 1) throw badTimestamp(`the authority has refused the request (status ${status})`);
+  const refusal = refusalIn(response.at(0));
+  if (refusal !== undefined) throw badTimestamp(refusal);
   const signed = response.at(1, 1, 0);
   const signers = signed.at(-1);
   if (response.at(1, 0).oid !== SIGNED_DATA || signed.at(2, 0).oid !== TST_INFO || signers.items.length !== 1)
     throw damaged();
   const content = signed.at(2, 1, 0).content;
   // The list may also hold other things, such as attribute certificates.
-  const listed = signed.find(FIRST)?.items.filter(({ tag }) => tag === TAG.sequence) ?? [];
+  const listed = signed.find(TAG.field0)?.items.filter(({ tag }) => tag === TAG.sequence) ?? [];
   const certificates = listed.slice(0, CERTIFICATES_MAX).map(certificateOf);
   const signer = signerOf(signers.at(0), content, certificates);
 
@@ -76,6 +79,8 @@ export function readTimestamp(answer: Uint8Array, text: Uint8Array): Token {
   const hash = HASHES[info.at(2, 0, 0).oid];
   if (info.at(0).number !== 1 || hash === undefined || !equalBytes(info.at(2, 1).content, digestOf(hash, text)))
     throw badTimestamp("it is the time stamp of another text");
+  if (policy !== undefined && info.at(1).oid !== policy)
+    throw badTimestamp(`it has the policy ${info.at(1).oid}, not ${policy}`);
   const optional = info.items.slice(5);
   const madeAtMs = timeOf(info.at(4));
   if (!isValidAt(signer, madeAtMs)) throw badTimestamp("the certificate of its signer was not valid at its time");
@@ -85,10 +90,6 @@ export function readTimestamp(answer: Uint8Array, text: Uint8Array): Token {
   return { madeAtMs, timeMs, nonce: optional.find(({ tag }) => tag === TAG.integer)?.content, signer, certificates };
 }
 
-export function isValidAt({ validFrom, validTo }: X509Certificate, timeMs: number): boolean {
-  return Date.parse(validFrom) <= timeMs && timeMs <= Date.parse(validTo);
-}
-
 function signerOf(signerInfo: Item, content: Uint8Array, certificates: readonly X509Certificate[]): X509Certificate {
   const attributes = signerInfo.at(3);
   const attribute = (oid: string): Item | undefined =>
@@ -96,7 +97,7 @@ function signerOf(signerInfo: Item, content: Uint8Array, certificates: readonly 
   const hash = HASHES[signerInfo.at(2, 0).oid];
   if (hash === undefined) throw badTimestamp("it uses a hash other than SHA-256, SHA-384 and SHA-512");
   const digest = attribute(MESSAGE_DIGEST)?.content ?? new Uint8Array();
-  if (attributes.tag !== FIRST || attribute(CONTENT_TYPE)?.oid !== TST_INFO) throw damaged();
+  if (attributes.tag !== TAG.field0 || attribute(CONTENT_TYPE)?.oid !== TST_INFO) throw damaged();
   if (!equalBytes(digest, digestOf(hash, content))) throw wrongSignature();
 
   // RFC 5816 §2.2.1: the first form names the certificate by SHA-1, and the second by any hash.
@@ -107,7 +108,8 @@ function signerOf(signerInfo: Item, content: Uint8Array, certificates: readonly 
   const wanted = id?.find(TAG.octets)?.content;
   const signer = certificates.find(({ raw }) => idHash && wanted && equalBytes(digestOf(idHash, raw), wanted));
   if (signer === undefined) throw badTimestamp("it lacks the certificate of its signer");
-  if (!isForTimestamps(signer)) throw badTimestamp("the certificate of its signer is not for time stamps alone");
+  const certificate = new Certificate(signer);
+  if (!certificate.isForTimestamps) throw badTimestamp("the certificate of its signer is not for time stamps alone");
 
   // RFC 5652 §5.4: the signature covers the attributes with the tag of a set.
   const bytes = concatBytes(Uint8Array.of(TAG.set), attributes.bytes.subarray(1));
@@ -115,24 +117,11 @@ function signerOf(signerInfo: Item, content: Uint8Array, certificates: readonly 
   const signature = signerInfo.at(5).content;
   try {
     const { publicKey: key } = signer;
-    const isStrong = (key.asymmetricKeyDetails?.modulusLength ?? RSA_BITS_MIN) >= RSA_BITS_MIN;
-    if (isStrong && verify(hash, bytes, { key, ...(padding && { padding }) }, signature)) return signer;
+    if (verify(hash, bytes, { key, ...(padding && { padding }) }, signature) && certificate.hasStrongKey) return signer;
   } catch {
     // OpenSSL throws for a key that cannot sign with this hash.
   }
   throw wrongSignature();
-}
-
-/** RFC 3161 §2.3: it has this one extended key usage, which is marked as critical. */
-function isForTimestamps({ raw }: X509Certificate): boolean {
-  const extensions = Item.parse(raw).at(0).find(EXTENSIONS)?.at(0).items;
-  const usage = extensions?.find((extension) => extension.at(0).oid === EXTENDED_KEY_USAGE);
-  if (!usage?.find(TAG.boolean)?.content[0]) return false;
-  return (
-    Item.parse(usage.at(-1).content)
-      .items.map(({ oid }) => oid)
-      .join() === TIME_STAMPING
-  );
 }
 
 function certificateOf({ bytes }: Item): X509Certificate {
