@@ -1280,6 +1280,9 @@ importers:
       proxy-from-env:
         specifier: 'catalog:'
         version: 2.1.0
+      undici:
+        specifier: 'catalog:'
+        version: 7.30.2
     devDependencies:
       '@aws-sdk/client-s3':
         specifier: 'catalog:'

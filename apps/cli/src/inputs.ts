@@ -125,10 +125,11 @@ export function readPrivateEncryptionKey(path: string): Promise<Uint8Array> {
   );
 }
 
-/** Reads the files of `--client-cert` and `--client-key`, for the option of `connect`. */
+/** Reads the two files for an option `clientCertificate`. */
 export async function readClientCertificate(
   certificatePath: string,
   keyPath: string,
+  flags = "--client-cert and --client-key",
 ): Promise<{ readonly certificate: string; readonly privateKey: string }> {
   const certificate = await readInput(certificatePath, "your certificate", (bytes) => bytes);
   const privateKey = await readInput(keyPath, "your private key", (bytes) => bytes);
@@ -136,7 +137,7 @@ export async function readClientCertificate(
     return await withPassphrase(keyPath, (passphrase) => readTlsIdentity({ certificate, privateKey, passphrase }));
   } catch (cause) {
     if (!(cause instanceof InputError)) throw cause;
-    throw new CliError(`--client-cert and --client-key cannot be used: ${cause.message}`, { cause });
+    throw new CliError(`${flags} cannot be used: ${cause.message}`, { cause });
   }
 }
 

@@ -7,10 +7,10 @@ import { performance } from "node:perf_hooks";
 import { clearTimeout, setTimeout } from "node:timers";
 import type { VerifiedProof } from "@sealane/client";
 import type { Anchoring } from "@sealane/client/report/internal";
-import type { Publisher, Round } from "@sealane/operate";
+import type { AuthorityOptions, Publisher, Round } from "@sealane/operate";
 import type { FileContent, VerifyOptions } from "@sealane/verify";
 import type { WitnessPolicy } from "@sealane/verify/parts";
-import { errorCode, errorMessage, safeText } from "@sealane/wire";
+import { errorCode, errorMessage, fieldsOf, safeText } from "@sealane/wire";
 import { pause } from "./clocks.js";
 import type { FolderAnchors } from "./folder-log.js";
 import { atIdleEnd } from "./idle-end.js";
@@ -26,8 +26,8 @@ const IN_USE_MS_MAX = 30_000;
 const IN_USE_PAUSE_MS = 100;
 
 export interface CheckpointOptions {
-  /** The address of a time-stamp authority (RFC 3161), or those of several. There is no default. */
-  readonly timestamp?: string | readonly string[] | undefined;
+  /** One time-stamp authority (RFC 3161) or several. Most need only their address. */
+  readonly timestamp?: string | AuthorityOptions | readonly (string | AuthorityOptions)[] | undefined;
   /** The text of a policy, which names witnesses and their addresses. */
   readonly policy?: string | undefined;
   /** The log's name for ever, such as `example.com/invoices`. Default: a random one. */
@@ -43,7 +43,7 @@ export class Checkpoints {
   readonly #folder: string;
   readonly #onError: (error: Error) => void;
   readonly #options: CheckpointOptions;
-  readonly #authorities: readonly string[];
+  readonly #authorities: readonly (string | AuthorityOptions)[];
   readonly #policy: WitnessPolicy | undefined;
   #timer: NodeJS.Timeout | undefined;
   #cancelLast = (): void => {};
@@ -64,11 +64,13 @@ export class Checkpoints {
   /** Checks the options. @throws {TypeError}, {WitnessError} `bad-policy`. */
   static async begin(ledger: SameLedger, options: CheckpointOptions): Promise<Checkpoints> {
     const { timestamp = [], policy, origin: _, everyMs = EVERY_MS_DEFAULT, onError: __, ...others } = options;
-    const urls = [timestamp].flat();
+    const authorities = [timestamp].flat();
+    const urls = authorities.map((each) => `${fieldsOf(each).url ?? each}`);
     const isUrl = (url: string): boolean => URL.canParse(url) && /^https?:/.test(url);
     if (Object.keys(others).length > 0 || (urls.length === 0 && policy === undefined) || !urls.every(isUrl))
       throw new TypeError('"checkpoints" needs "timestamp" with an http or https address, or a "policy"');
     if (!(everyMs >= 1 && everyMs <= TIMER_MS_MAX)) throw new TypeError(`"everyMs" must be 1 to ${TIMER_MS_MAX}`);
+    if (authorities.some((each) => typeof each !== "string")) await checkAuthorities(authorities);
     const parsed = policy === undefined ? undefined : (await import("@sealane/verify/parts")).parsePolicy(policy);
     return new Checkpoints(ledger, options, parsed);
   }
@@ -191,5 +193,15 @@ export class Checkpoints {
   #report(text: string, cause?: unknown): void {
     this.#lastProblem = safeText(text);
     this.#onError(new Error(this.#lastProblem, { cause }));
+  }
+}
+
+/** Without this check, a wrong key would be only a warning of the first round. */
+async function checkAuthorities(authorities: readonly (string | AuthorityOptions)[]): Promise<void> {
+  const { readAuthorities } = await import("@sealane/operate/in-folder/internal");
+  try {
+    readAuthorities(authorities);
+  } catch (cause) {
+    throw new TypeError(errorMessage(cause), { cause });
   }
 }

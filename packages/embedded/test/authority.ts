@@ -13,7 +13,7 @@ const KEYS = { rsa: ["rsa:2048"], ecdsa: ["ec", "-pkeyopt", "ec_paramgen_curve:P
 /** @param options.id - The hash with which an answer names its certificate. */
 export async function startAuthority(
   dir: string,
-  { key = "ecdsa", id = "sha256", days = 1, accuracySeconds = 1 } = {},
+  { key = "ecdsa", id = "sha256", days = 1, accuracySeconds = 1, otherPolicy = "1.2.3.6" } = {},
 ) {
   await mkdir(dir, { recursive: true });
   const openssl = (...args: string[]) => promisify(execFile)("openssl", args, { cwd: dir });
@@ -21,6 +21,7 @@ export async function startAuthority(
     join(dir, "tsa.cnf"),
     `[ca]\nbasicConstraints = critical, CA:true\nkeyUsage = keyCertSign\n[signer]\nextendedKeyUsage = critical, timeStamping
     [tsa]\ndefault_tsa = own\n[own]\nserial = serial\nsigner_cert = signer.pem\nsigner_key = signer.key\ncerts = middle.pem
+    other_policies = ${otherPolicy}
     signer_digest = sha384\ndefault_policy = 1.2.3.4\ndigests = sha256\naccuracy = secs:${accuracySeconds}, millisecs:500\ness_cert_id_alg = ${id}`,
   );
   for (const [name, issuer] of [["root"], ["middle", "root"], ["signer", "middle"]]) {

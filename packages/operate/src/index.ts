@@ -32,6 +32,7 @@ export {
 export type { ExpectedMember } from "./members/fingerprints.js";
 export type { TimestampAnswer } from "./publisher/ask-authority.js";
 export type { WitnessAnswer } from "./publisher/ask-witness.js";
+export type { AuthorityOptions } from "./publisher/authorities.js";
 export { openPublisher, type PublisherOptions } from "./publisher/open-publisher.js";
 export type { Publisher } from "./publisher/publisher.js";
 export type { Round } from "./publisher/round.js";

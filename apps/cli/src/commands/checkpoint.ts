@@ -1,9 +1,10 @@
 /** `sealane checkpoint`: shows a ledger to witnesses, and proves that they have seen it. */
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import { everyOption } from "../repeats.js";
 import { collect, listenAddress } from "../values.js";
+import type { AuthorityFlags, ByAuthority } from "../witness/authorities.js";
 import { addCommand, onDemand } from "./command.js";
 import { serviceCertOption } from "./service-options.js";
 
@@ -19,13 +20,14 @@ export function addCheckpoint(program: Command, io: Io): void {
   });
   const serviceCert = () => serviceCertOption("the certificate of the service that committed the transaction (PEM)");
 
-  addCommand(checkpoint, "publish", {
+  const publish = addCommand(checkpoint, "publish", {
     summary: "publish a checkpoint, and ask the witnesses",
     description:
       "Write a log with one hash for each committed entry, sign its checkpoint, and have witnesses cosign it. Later runs add what is " +
       "new. The node may run meanwhile, and never waits for this. The files show no keys or values.",
     example: PUBLISH_EXAMPLE,
-  })
+  });
+  publish
     .argument("<place>", "a directory, which is made if it does not exist, or s3://BUCKET/PREFIX")
     .requiredOption("--ledger <place>", "the directory of a node, or a backup")
     .requiredOption("--state-dir <dir>", "where it keeps the log's private key and what it has signed")
@@ -36,6 +38,17 @@ export function addCheckpoint(program: Command, io: Io): void {
       "a time-stamp authority (RFC 3161) to ask whenever the log has grown; repeat it for several (default: none)",
       collect(String),
     )
+    .option(
+      "--timestamp-policy <oid>",
+      "after a --timestamp: the policy to ask that authority for",
+      ofLastAuthority(publish),
+    )
+    .option(
+      "--timestamp-client-cert <file>",
+      "after a --timestamp: your certificate, if that authority demands one",
+      ofLastAuthority(publish),
+    )
+    .option("--timestamp-client-key <file>", "the private key of that certificate", ofLastAuthority(publish))
     .addOption(serviceCertOption("the certificate of the service in PEM (default: service.pem of the node)"))
     .addOption(everyOption())
     .option("--monitor <host:port>", "with --every: where to answer /live and /metrics, over plain HTTP", listenAddress)
@@ -71,4 +84,16 @@ export function addCheckpoint(program: Command, io: Io): void {
     .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction")
     .option("--json", "print the result as one JSON line")
     .action(onDemand(io, async () => (await import("../witness/proofs.js")).verify));
+}
+
+/** Parses a flag that belongs to the last `--timestamp` before it. */
+function ofLastAuthority(command: Command): (value: string, earlier: ByAuthority | undefined) => ByAuthority {
+  return (value, earlier) => {
+    const index = (command.opts<AuthorityFlags>().timestamp?.length ?? 0) - 1;
+    if (index < 0 || earlier?.[index] !== undefined)
+      throw new InvalidArgumentError("Give it once, after the --timestamp that it belongs to.");
+    const values = earlier?.slice() ?? [];
+    values[index] = value;
+    return values;
+  };
 }

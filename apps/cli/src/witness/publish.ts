@@ -9,6 +9,7 @@ import type { Io } from "../io.js";
 import { Repeats, repeatEvery } from "../repeats.js";
 import { sentenceOf } from "../sentence.js";
 import type { ListenAddress } from "../values.js";
+import { type AuthorityFlags, authoritiesOf } from "./authorities.js";
 
 const NEW_ORIGIN =
   "If a restore has lost published entries, tell your verifiers, and begin a new log with another --origin, --state-dir and place";
@@ -18,12 +19,11 @@ const ADVICE: Readonly<Record<string, string>> = {
   "bad-tile": "Publish to an empty place, from a ledger that has all entries",
 };
 
-export interface PublishFlags {
+export interface PublishFlags extends AuthorityFlags {
   readonly ledger: string;
   readonly stateDir: string;
   readonly origin?: string;
   readonly policy?: string;
-  readonly timestamp?: readonly string[];
   readonly serviceCert?: string;
   readonly every?: number;
   readonly monitor?: ListenAddress;
@@ -39,6 +39,7 @@ export async function publish(io: Io, target: string, flags: PublishFlags): Prom
   const policy = await readPolicy(flags.policy);
   for (const name of policy.unsupported ?? [])
     io.warnLine(`sealane: the witness ${name} is not asked, and does not count. Only Ed25519 keys can be checked.`);
+  const timestamp = await authoritiesOf(flags);
   const { serviceCert, ledger, stateDir, origin } = flags;
   const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
   const publisher = await openPublisher({ ledger, to: target, stateDir, origin, serviceCertificate });
@@ -48,7 +49,7 @@ export async function publish(io: Io, target: string, flags: PublishFlags): Prom
     const report = reporter(io, publisher.key, flags, monitor);
     let round: Round | undefined;
     const runOnce = async (): Promise<void> => {
-      round = await publisher.publish({ policy, timestamp: flags.timestamp ?? [] }).catch((cause: unknown) => {
+      round = await publisher.publish({ policy, timestamp }).catch((cause: unknown) => {
         const code = errorCode(cause) ?? "";
         monitor?.handleRun(code === "fork" || code === "cut-off" ? "contradicted" : "failed");
         throw ADVICE[code] === undefined ? cause : new CliError(`${sentenceOf(cause)} ${ADVICE[code]}`, { cause });

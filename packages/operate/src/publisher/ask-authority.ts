@@ -9,8 +9,8 @@ import { readTimestamp, timestampRequest } from "@sealane/verify/timestamps";
 import { base64, equalBytes, utf8 } from "@sealane/wire";
 import { request } from "../bodies.js";
 import { OperateError } from "../errors.js";
+import type { Authority } from "./authorities.js";
 
-const AUTHORITIES_MAX = 9;
 const NONCE_BYTES = 8;
 /** A token with a wrong time would spoil the proof of each entry that it is the first to cover. */
 const CLOCKS_DIFFER_MS_MAX = 300_000;
@@ -24,31 +24,19 @@ export type TimestampAnswer = { readonly host: string } & (
   | { readonly type: "failed"; readonly reason: string }
 );
 
-/** @throws {OperateError} `bad-option`. */
-export function requireAuthorities(urls: readonly string[]): void {
-  if (
-    Array.isArray(urls) &&
-    urls.length <= AUTHORITIES_MAX &&
-    urls.every((url) => URL.canParse(url) && /^https?:/.test(url))
-  )
-    return;
-  const message = `expected up to ${AUTHORITIES_MAX} http or https addresses of time-stamp authorities`;
-  throw new OperateError("bad-option", message, { option: "timestamp" });
-}
-
 /** @param note - Only its text is stamped, because its signatures change. */
 export async function stampAll(
-  urls: readonly string[],
+  authorities: readonly Authority[],
   note: string,
   size: number,
   place: LogPlace,
 ): Promise<TimestampAnswer[]> {
-  if (urls.length === 0) return [];
+  if (authorities.length === 0) return [];
   const text = utf8(note.slice(0, note.indexOf("\n\n") + 1));
   const names = (await listTimestamps(place)).map(({ name }) => name);
-  const asking = urls.map(async (url, index) => {
+  const asking = authorities.map(async (authority, index) => {
     const name = timestampName(size, index + 1);
-    return { name, host: new URL(url).host, asked: names.includes(name) ? undefined : await ask(new URL(url), text) };
+    return { name, host: authority.url.host, asked: names.includes(name) ? undefined : await ask(authority, text) };
   });
   const answers: TimestampAnswer[] = [];
   for (const { name, host, asked } of await Promise.all(asking)) {
@@ -65,7 +53,10 @@ export async function stampAll(
 }
 
 /** @returns the token. After a failure, it returns a text that gives the reason. */
-async function ask(url: URL, text: Uint8Array): Promise<{ body: Uint8Array; timeMs: number } | string> {
+async function ask(
+  { url, policy, identity }: Authority,
+  text: Uint8Array,
+): Promise<{ body: Uint8Array; timeMs: number } | string> {
   const nonce = Uint8Array.of(1, ...randomBytes(NONCE_BYTES));
   const headers: Record<string, string> = { "content-type": "application/timestamp-query" };
   // `fetch` refuses a login in the address, and would print it.
@@ -73,11 +64,21 @@ async function ask(url: URL, text: Uint8Array): Promise<{ body: Uint8Array; time
   const login = querystring.unescape(`${url.username}:${url.password}`);
   if (login !== ":") headers.authorization = `Basic ${base64(utf8(login))}`;
   try {
-    const init = { method: "POST", headers, body: timestampRequest(text, nonce).slice(), redirect: "manual" } as const;
-    const { status, body } = await request(url.origin + url.pathname + url.search, TOKEN_BYTES_MAX + 1, init);
-    if (status !== 200) return `answers with HTTP ${status}`;
+    const init = {
+      method: "POST",
+      headers,
+      body: timestampRequest(text, nonce, policy).slice(),
+      redirect: "manual",
+    } as const;
+    const { status, body, through } = await request(
+      url.origin + url.pathname + url.search,
+      TOKEN_BYTES_MAX + 1,
+      init,
+      identity,
+    );
+    if (status !== 200) return `answers with HTTP ${status}${through}`;
     if (body.length > TOKEN_BYTES_MAX) return "sends an answer that is too long";
-    const { timeMs, nonce: theirs = new Uint8Array() } = readTimestamp(body, text);
+    const { timeMs, nonce: theirs = new Uint8Array() } = readTimestamp(body, text, policy);
     if (!equalBytes(theirs, nonce)) return "sends the answer to another request";
     if (Math.abs(timeMs - Date.now()) <= CLOCKS_DIFFER_MS_MAX) return { body, timeMs };
     return `says that it is ${new Date(timeMs).toISOString()}. Either its clock or that of this machine is wrong`;

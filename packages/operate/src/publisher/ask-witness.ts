@@ -39,17 +39,21 @@ export async function askWitness(url: string, key: NoteKey, offer: Offer, knownS
     );
     if (answer instanceof OperateError) return { type: "unreachable", reason: `does not answer: ${answer.message}` };
     if (answer.body.length > NOTE_BYTES_MAX) return { type: "unreachable", reason: "sends an answer that is too long" };
-    const { status } = answer;
+    const { status, through } = answer;
     const text = new TextDecoder().decode(answer.body);
     if (status === 200) return cosignatureIn(`${note}${text}`, key);
     // Some witnesses answer 409 without a size if they have another root for the same size.
     const hasSize = /^\d{1,20}\s*$/.test(text);
     if (status === 422 || (status === 409 && !hasSize))
       return refused("refuses: it has seen another history of this log");
+    if (status === 403 && through !== "")
+      return refused(
+        `answers with HTTP 403${through}. Either the proxy forbids it, or the witness lacks the log's key`,
+      );
     if (status === 403 || status === 404)
       return refused(`does not know this log (HTTP ${status}). Give it the log's key`);
     if (status === 400) return refused("refuses the request (HTTP 400)");
-    if (status !== 409) return { type: "unreachable", reason: `answers with HTTP ${status}` };
+    if (status !== 409) return { type: "unreachable", reason: `answers with HTTP ${status}${through}` };
     oldSize = Number(text);
     if (oldSize > size)
       return refused(`refuses: it has seen this log with size ${text.trim()}, so the end of the ledger is cut off`);

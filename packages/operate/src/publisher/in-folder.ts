@@ -7,6 +7,8 @@ import type { LogSource } from "@sealane/ledger/witness";
 import { logPlace } from "../store/log-place.js";
 import { openPublisherWith, type Publisher, type PublisherOptionsWith } from "./publisher.js";
 
+export { readAuthorities } from "./authorities.js";
+
 export function openLocalPublisher(options: PublisherOptionsWith<string>): Promise<Publisher> {
   return openPublisherWith((path) => directoryStore(path), options);
 }

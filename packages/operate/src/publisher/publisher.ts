@@ -9,7 +9,7 @@ import { OperateError, requireOptions } from "../errors.js";
 import { StateDirectory } from "../state-directory.js";
 import { stoppable } from "../stoppable.js";
 import { backupIn } from "../store/backup-in.js";
-import { requireAuthorities } from "./ask-authority.js";
+import { type AuthorityOptions, readAuthorities } from "./authorities.js";
 import { publishRound, type Round } from "./round.js";
 
 export interface PublisherOptionsWith<Location> {
@@ -38,7 +38,7 @@ export interface Publisher {
    */
   publish(options?: {
     policy?: WitnessPolicy | string;
-    timestamp?: readonly string[];
+    timestamp?: readonly (string | AuthorityOptions)[];
     signal?: AbortSignal;
   }): Promise<Round | undefined>;
   /** Waits for a running round, and frees the state directory. */
@@ -64,8 +64,8 @@ export async function openPublisherWith<Location>(
     key: formatKey(directory.signer.key),
     async publish(round = {}) {
       requireOptions(round, [], ["policy", "timestamp", "signal"]);
-      const { policy: given = "quorum none", timestamp: authorities = [], signal } = round;
-      requireAuthorities(authorities);
+      const { policy: given = "quorum none", timestamp = [], signal } = round;
+      const authorities = readAuthorities(timestamp);
       // Two rounds at once could sign checkpoints that the state directory does not remember.
       if (running ?? closing) throw new OperateError("in-use", "the publisher is closed, or its last round still runs");
       const policy = typeof given === "string" ? parsePolicy(given) : given;

@@ -22,13 +22,14 @@ import type { StateDirectory } from "../state-directory.js";
 import { logPlace } from "../store/log-place.js";
 import { stampAll, type TimestampAnswer } from "./ask-authority.js";
 import { askWitness, type Offer, type WitnessAnswer } from "./ask-witness.js";
+import type { Authority } from "./authorities.js";
 
 export interface RoundParts {
   readonly source: Omit<BackupSource, "snapshots">;
   readonly store: FileStore;
   readonly directory: StateDirectory<LogProgress>;
   readonly policy: WitnessPolicy;
-  readonly authorities: readonly string[];
+  readonly authorities: readonly Authority[];
   /** What each witness has cosigned last, by its address. Knowing it saves a request. */
   readonly sizes: Map<string, number>;
 }

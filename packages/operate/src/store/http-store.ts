@@ -13,11 +13,11 @@ export function httpStore(location: string): FileStore {
   return {
     location,
     async read(name, bytesMax) {
-      const { status, body } = await request(`${base}/${name}`, bytesMax);
+      const { status, body, through } = await request(`${base}/${name}`, bytesMax);
       if (status === 200) return body;
       // A public bucket says 403 for a file that it does not have.
       if (status === 404 || status === 403) return undefined;
-      throw new OperateError("store-failed", `${base}/${name} answers with HTTP ${status}`);
+      throw new OperateError("store-failed", `${base}/${name} answers with HTTP ${status}${through}`);
     },
     list: refuse,
     write: refuse,

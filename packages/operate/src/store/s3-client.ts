@@ -9,8 +9,7 @@ import { checkServerIdentity, type PeerCertificate } from "node:tls";
 import { S3Client } from "@aws-sdk/client-s3";
 import { HttpProxyAgent } from "http-proxy-agent";
 import { HttpsProxyAgent } from "https-proxy-agent";
-import { getProxyForUrl } from "proxy-from-env";
-import { OperateError } from "../errors.js";
+import { proxyFor } from "../proxy.js";
 
 const CONNECT_MS_MAX = 10_000;
 /** A request ends when its connection is silent for so long. The client then repeats it. */
@@ -91,19 +90,6 @@ function regionOfProfile(): Promise<string> {
 function addMd5({ headers, body }: Request): void {
   if (!(body instanceof Uint8Array) || Object.keys(headers).some((name) => name.startsWith("x-amz-checksum-"))) return;
   headers["content-md5"] = createHash("md5").update(body).digest("base64");
-}
-
-function proxyFor(url: string): URL | undefined {
-  const found = getProxyForUrl(url);
-  if (found === "") return undefined;
-  // For a bare `host:port`, the library assumes the scheme of the request. Other tools assume HTTP.
-  const text = Object.values(process.env).includes(found) ? found : found.replace(/^https:/, "http:");
-  if (/^https?:\/\//i.test(text) && URL.canParse(text)) return new URL(text);
-  // The text may have a password.
-  throw new OperateError(
-    "store-failed",
-    "the proxy in HTTPS_PROXY, HTTP_PROXY or ALL_PROXY must be http://HOST:PORT or https://HOST:PORT",
-  );
 }
 
 /** The package does not export the class of its handlers, but each client makes one. */

@@ -123,7 +123,14 @@ const demo: Part = {
 const store: Part = {
   entry: "src/store.ts",
   workspace: ["@sealane/ledger", "@sealane/ledger/backup", "@sealane/ledger/files", "@sealane/ledger/witness", ...WIRE],
-  npm: ["@aws-sdk/client-s3", "@aws-sdk/lib-storage", "http-proxy-agent", "https-proxy-agent", "proxy-from-env"],
+  npm: [
+    "@aws-sdk/client-s3",
+    "@aws-sdk/lib-storage",
+    "http-proxy-agent",
+    "https-proxy-agent",
+    "proxy-from-env",
+    "undici",
+  ],
   node: "all",
   pure: false,
 };
@@ -241,7 +248,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     ...["src/index.ts", "src/publisher/in-folder.ts"].map((entry) => ({
       ...store,
       entry,
-      ...(entry !== "src/index.ts" && { npm: [] }),
+      ...(entry !== "src/index.ts" && { npm: ["proxy-from-env", "undici"] }),
       workspace: [
         ...store.workspace,
         "@sealane/attestation",
