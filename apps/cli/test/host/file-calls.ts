@@ -1,5 +1,5 @@
 /** Sees each call that this process makes through `node:fs/promises`, before it runs. */
-import { promises, readlinkSync } from "node:fs";
+import { constants, promises, readlinkSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 
 const NAMES = ["open", "lstat", "stat", "readdir", "mkdir", "rename", "unlink", "readFile", "writeFile"] as const;
@@ -8,12 +8,18 @@ export interface Watcher {
   /** Gets the path of a call, as the kernel will see it. */
   before(path: string): void;
   /** Gets the real path of what a call has opened. */
-  opened(path: string): void;
+  opened(path: string, canRead: boolean): void;
 }
 
 /** A confined disk names files through the descriptor of their folder. */
 function plain(path: string): string {
   return path.replace(/^\/proc\/self\/fd\/\d+/, (held) => readlinkSync(held));
+}
+
+/** A file that the call has created or emptied holds nothing from the host. */
+function mayRead(flags: string | number = "r"): boolean {
+  const { O_WRONLY, O_TRUNC, O_EXCL } = constants;
+  return typeof flags === "string" ? flags.startsWith("r") : (flags & (O_WRONLY | O_TRUNC | O_EXCL)) === 0;
 }
 
 /** @returns a function that ends the watch. */
@@ -23,7 +29,7 @@ export function watchFileCalls(watcher: Watcher): () => void {
     promises[name] = async (path, ...more) => {
       watcher.before(plain(String(path)));
       const result = await original(path, ...more);
-      if (name === "open") watcher.opened(plain(`/proc/self/fd/${result.fd}`));
+      if (name === "open") watcher.opened(plain(`/proc/self/fd/${result.fd}`), mayRead(more[0]));
       return result;
     };
   }

@@ -59,7 +59,7 @@ describe.runIf(process.platform === "linux")("the host of an attested node", () 
     expect(await sealane("member", "check", ...flags, ...ATTESTED, ...own)).toMatchObject({ code: 1 });
   });
 
-  test("need not change a node's settings after a new service key", async () => {
+  test("need not change a node's settings after a new service key, and can add no former key", async () => {
     const first = await found([world.alice]);
     const service = joining(first);
     const join = async (options = {}) => {
@@ -76,7 +76,14 @@ describe.runIf(process.platform === "linux")("the host of an attested node", () 
     await node.stop();
     await decide(first, [world.alice], "remove", node.nodeId);
     rmSync(`${dataDir}/service.pem`);
+    // The host also names a signer of snapshots that the service has never had.
+    const nodeFile = () => JSON.parse(readFileSync(`${dataDir}/node.json`, "utf8"));
+    const planted = readFileSync(`${world.supplies.own}/service.pem`, "utf8");
+    const formerServices = [planted, ...nodeFile().formerServices];
+    writeFileSync(`${dataDir}/node.json`, JSON.stringify({ ...nodeFile(), formerServices }));
     await join({ dataDir });
+    expect(nodeFile().formerServices).not.toContain(planted);
+    expect(nodeFile().formerServices).toContain(service.serviceCertificate);
     expect(readdirSync(`${dataDir}/ledger`).filter((name) => name.endsWith(".ignored"))).toEqual([]);
     await expect(join()).rejects.toThrow("has changed its key");
   });

@@ -23,6 +23,9 @@ export const PLANTED_SNAPSHOT = "snapshots/snapshot_900_901.committed";
 /** The nodes that Alice has let in, and not yet removed. */
 const trusted = new Set<string>();
 const TRIAL_MS_MAX = 40_000;
+const THREAT_MODEL = readFileSync(new URL("../../../../docs/threat-model.md", import.meta.url), "utf8");
+/** These names stand in the first column of a table there. */
+const LISTED_INPUTS = [...THREAT_MODEL.matchAll(/(?<=^\|[^|\n]*)`([\w.-]+)\/?`/gm)].map(([, name]) => name);
 
 export interface Trial {
   readonly way: Way;
@@ -168,6 +171,7 @@ export async function runTrial({ way, moves, atCall }: Trial, world: World): Pro
   if (way === "restore") copyOf(stopped, join(dataDir, "backup"));
   const outside = new Outside();
   const quoted: string[] = [];
+  const read = new Set<string>();
   let [calls, hasMoved, snapshotsSent] = [0, false, 0];
   function move(): void {
     if (hasMoved) return;
@@ -177,7 +181,11 @@ export async function runTrial({ way, moves, atCall }: Trial, world: World): Pro
   }
   const endWatch = watchFileCalls({
     before: (path) => path.startsWith(dataDir) && calls++ >= atCall && move(),
-    opened: (path) => outside.noteOpened(path),
+    opened(path, canRead) {
+      outside.noteOpened(path);
+      if (canRead && path.startsWith(`${dataDir}/`))
+        read.add(path.slice(dataDir.length + 1).replace(/\/.*| \(deleted\)/, ""));
+    },
   });
 
   let node: RunningNode | undefined;
@@ -223,6 +231,7 @@ export async function runTrial({ way, moves, atCall }: Trial, world: World): Pro
   expect(quoted).not.toContain(world.knownId);
   if (node !== undefined) expect(quoted).toEqual([node.nodeId]);
   expect(outside.touched()).toEqual([]);
+  expect([...read].filter((name) => !LISTED_INPUTS.includes(name))).toEqual([]);
   const planted = new Set(regularFiles(supplies.own).map((path) => readFileSync(path, "latin1")));
   for (const path of regularFiles(dataDir)) {
     const text = readFileSync(path, "latin1");

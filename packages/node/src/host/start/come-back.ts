@@ -9,8 +9,9 @@ import { pemDecode, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { NodeFile } from "../directory/node-files.js";
 import { formerServicesIn } from "../directory/private-file.js";
+import { otherUrls } from "../joining/ask-network.js";
 import { NodeError } from "../shared/errors.js";
-import { readService } from "../shared/keyring.js";
+import { type Keyring, readService } from "../shared/keyring.js";
 import type { Beginning, Site, Untrusted } from "./beginning.js";
 import { becomeTrusted, type JoinTarget, obtainKeyring } from "./join.js";
 import type { JoinService } from "./options.js";
@@ -47,7 +48,8 @@ async function continueLedger(site: Site, target: JoinTarget, file: NodeFile): P
     // A recovery may have dropped entries that this ledger has.
     if (known !== asked) throw new NodeError("fault", "The service has another key than this ledger knows.");
     const former = known === keyring.service.id ? [] : [pemDecode("CERTIFICATE", file.serviceCertificate)];
-    const continued = { ...keyring, formerServices: [...formerServicesIn(file), ...former] };
+    const formerServices = await confirmed(site, target, keyring, [...formerServicesIn(file), ...former]);
+    const continued = { ...keyring, formerServices };
     if (keyring.view !== undefined) await dataDir.noteView(keyring.view);
     await record.noteTrusted(continued);
     return await resume(site, continued);
@@ -57,4 +59,13 @@ async function continueLedger(site: Site, target: JoinTarget, file: NodeFile): P
   }
   await dataDir.setLedgerAside();
   return becomeTrusted(site, { ...target, serviceCertificate: pemEncode("CERTIFICATE", keyring.service.certificate) });
+}
+
+/** Former certificates count as signers of snapshots, and the host can write any into the file. */
+async function confirmed(site: Site, { url }: JoinTarget, { service, nodes }: Keyring, claimed: readonly Uint8Array[]) {
+  const { keys, signal, problems, settings } = site;
+  const { confirmServices } = await import("../joining/ask-identities.js");
+  const serviceCertificate = pemEncode("CERTIFICATE", service.certificate);
+  const urls = [url, ...otherUrls({ nodeId: keys.id, nodes })];
+  return confirmServices(claimed, urls, { serviceCertificate, signal, problems, standIns: settings.standIns });
 }
