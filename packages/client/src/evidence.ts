@@ -8,6 +8,7 @@ import { bundleText, USERS_MAP } from "@sealane/verify/parts";
 import { formatTxId, migrationOf, utf8 } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { isDate } from "@sealane/wire/internal";
+import { answerOfKind } from "./endpoint-kind.js";
 import { ClientError, malformed } from "./errors.js";
 import type { ProofRequest, ReceiptChecks, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
 import type { Client } from "./interface.js";
@@ -48,7 +49,8 @@ export async function getProof(client: Client, subject: Subject, request: ProofR
   const { at, record, callers, signal, timeoutMs, as } = request;
   const trust = trustOf(client, request);
   const query = { at: at === undefined ? undefined : momentText(at) };
-  const proof = writeJson(await askProof(client, historyPath(subject), { signal, timeoutMs, as, query }, record));
+  const asking = askProof(client, historyPath(subject), { signal, timeoutMs, as, query }, record);
+  const proof = writeJson(await answerOfKind("history", asking, client, subject, request));
   const verdict = await verify(proof, { ...trust, kinds: ["proof"] });
   if (verdict.error !== undefined) throw refusal("a node's proof", verdict.error);
   const { facts } = verdict;

@@ -28,6 +28,7 @@ import { type KeyHistoryPage, parseKeyHistoryPage, writeJson } from "@sealane/wi
 import { Auditor } from "./auditor.js";
 import { type CallOptions, callOptionsOf } from "./call-options.js";
 import { systemClock } from "./clock.js";
+import { answerOfKind } from "./endpoint-kind.js";
 import { endpointPath } from "./endpoint-path.js";
 import { malformed } from "./errors.js";
 import { getProof, refusal } from "./evidence.js";
@@ -127,9 +128,8 @@ export class Proofs {
   async at(subject: Subject, at: At, { onMigration, ...options }: AtOptions = {}): Promise<TimedChange | undefined> {
     warnOfUnknown("at", options, { onMigration: ANY, ...OF_A_CALL });
     const query = { at: momentText(at), ...marksOf(subject) };
-    const { change, before } = fieldsOf(
-      await askPast(this.#client, historyPath(subject), { ...callOptionsOf(options), query }),
-    );
+    const asking = askPast(this.#client, historyPath(subject), { ...callOptionsOf(options), query });
+    const { change, before } = fieldsOf(await answerOfKind("history", asking, this.#client, subject, options));
     if (typeof before === "string") onMigration?.(before);
     return change === null ? undefined : readPage({ changes: [change], from: 1, to: 1, next: null }).changes[0];
   }
@@ -139,8 +139,10 @@ export class Proofs {
     warnOfUnknown("history", options);
     const call = callOptionsOf(options);
     const query = { times: "true", ...marksOf(subject) };
-    const page: Book<KeyHistoryPage>["page"] = async (path, headers) =>
-      readPage(await this.#client.call(`GET ${path}`, { ...call, query, headers }));
+    const page: Book<KeyHistoryPage>["page"] = async (path, headers) => {
+      const asking = this.#client.call(`GET ${path}`, { ...call, query, headers });
+      return readPage(await answerOfKind("history", asking, this.#client, subject, call));
+    };
     async function* watch(...asked: Parameters<typeof page>) {
       yield await page(...asked);
     }
@@ -219,9 +221,8 @@ export class Proofs {
     const path = endpointPath(endpoint ?? "/changes");
     for (let cursor: string | undefined; ; ) {
       const query = { ...question, prefix, cursor };
-      const page = writeJson(
-        await askProof(this.#client, path, { ...callOptionsOf(options), query }, record, "at" in query),
-      );
+      const asking = askProof(this.#client, path, { ...callOptionsOf(options), query }, record, "at" in query);
+      const page = writeJson(await answerOfKind("changes", asking, this.#client, { endpoint }, options));
       const changes = await check.add(page).catch(refuse);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);

@@ -3,7 +3,6 @@ import type { Proofs, Subject } from "@sealane/client";
 import { errorCode } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
-import { sentenceOf } from "../sentence.js";
 import { futureText, moment } from "../times.js";
 import { storedKey } from "../values.js";
 import { withRecords } from "./records.js";
@@ -92,11 +91,6 @@ export function withProofs<T>(
     const { suiteCrypto } = await import("@sealane/verify");
     const { nativeSuite } = await import("../inputs.js");
     const proofs = new Proofs(client, { serviceCertificate: service.pem, crypto: suiteCrypto(nativeSuite) });
-    return work(proofs, client, service).catch((cause: unknown) => {
-      if (options.endpoint === undefined || errorCode(cause) !== "malformed") throw cause;
-      // An endpoint of another kind refuses parameters that the user has never typed.
-      const advice = "Check also that --endpoint is of the kind `history`, or `changes` for an export";
-      throw new CliError(`${sentenceOf(cause)} ${advice}`, { cause });
-    });
+    return work(proofs, client, service);
   });
 }
