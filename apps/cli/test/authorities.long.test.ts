@@ -104,7 +104,7 @@ test("requests to authorities, witnesses and a published log follow the proxy va
 });
 
 test("a policy is asked of its authority alone, and a refusal shows its text and its failure", async () => {
-  const { at, authority, publish } = await setUp();
+  const { at, authority, words, publish } = await setUp();
   const asking = (policy: string) => ["--timestamp", authority.url, "--timestamp-policy", policy];
   expect(await publish(...asking(POLICY), "--timestamp", authority.url)).toBe("0");
   const [first, second] = (await readFile(at("log1/timestamps/index"), "utf8")).split("\n");
@@ -126,9 +126,11 @@ test("a policy is asked of its authority alone, and a refusal shows its text and
   authority.answer = () => der(0x30, der(0x30, der(2, Uint8Array.of(2)), der(0x30, text)));
   expect(await publish("--timestamp", authority.url)).toMatch(/says "zu spät\\"\\n\\u009b2Jx{1,300}\.\.\."/);
   expect(await publish(...asking("1.40.1"))).toContain("must be an OID");
-  expect(await publish("--timestamp-policy", POLICY, "--timestamp", authority.url)).toMatch(
-    /^2 .*after the --timestamp/,
-  );
+  expect(await publish("--timestamp-policy", POLICY)).toMatch(/^2 .*need --timestamp/);
+  const env = { SEALANE_TIMESTAMP: authority.url, SEALANE_TIMESTAMP_POLICY: "1.2.9" };
+  authority.answer = authority.reply;
+  expect((await finished(launch(words(), env))).stderr).toContain("unacceptedPolicy");
+  expect(await publish("--timestamp-policy", POLICY, ...asking(POLICY))).toMatch(/^2 .*after the --timestamp/);
 });
 
 test("an authority gets the client certificate, directly and through a proxy", async () => {
@@ -138,8 +140,12 @@ test("an authority gets the client certificate, directly and through a proxy", a
     await authority.openssl(...request.split(" "), "-keyout", at(`${name}.key`), "-out", at(name));
   }
   const [cert, key, ca] = await Promise.all(["server", "server.key", "client"].map((name) => readFile(at(name))));
-  const server = createTlsServer({ cert, key, ca, requestCert: true }, async (request, response) =>
-    response.end(await authority.reply(await buffer(request))),
+  const server = createTlsServer(
+    { cert, key, ca, requestCert: true },
+    (request, response) =>
+      void buffer(request)
+        .then(authority.reply)
+        .then((answer) => response.end(answer)),
   );
   const url = `https://${await listen(server)}`;
   const login = ["--timestamp-client-cert", at("client"), "--timestamp-client-key", at("client.key")];

@@ -86,11 +86,11 @@ export function addCheckpoint(program: Command, io: Io): void {
     .action(onDemand(io, async () => (await import("../witness/proofs.js")).verify));
 }
 
-/** Parses a flag that belongs to the last `--timestamp` before it. */
+/** Parses a flag that belongs to the last `--timestamp` before it, or else to the first one. */
 function ofLastAuthority(command: Command): (value: string, earlier: ByAuthority | undefined) => ByAuthority {
   return (value, earlier) => {
-    const index = (command.opts<AuthorityFlags>().timestamp?.length ?? 0) - 1;
-    if (index < 0 || earlier?.[index] !== undefined)
+    const index = (command.opts<AuthorityFlags>().timestamp?.length ?? 1) - 1;
+    if (earlier?.[index] !== undefined)
       throw new InvalidArgumentError("Give it once, after the --timestamp that it belongs to.");
     const values = earlier?.slice() ?? [];
     values[index] = value;

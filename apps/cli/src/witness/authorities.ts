@@ -16,6 +16,8 @@ export interface AuthorityFlags {
 const PAIR = "--timestamp-client-cert and --timestamp-client-key";
 
 export async function authoritiesOf(flags: AuthorityFlags): Promise<AuthorityOptions[]> {
+  if (flags.timestamp === undefined && (flags.timestampPolicy ?? flags.timestampClientCert ?? flags.timestampClientKey))
+    throw usageError(`--timestamp-policy, ${PAIR} need --timestamp`);
   const authorities: AuthorityOptions[] = [];
   for (const [index, url] of (flags.timestamp ?? []).entries()) {
     const [certificate, key] = [flags.timestampClientCert?.[index], flags.timestampClientKey?.[index]];
