@@ -1,4 +1,4 @@
-/** Compares our verdict on generated chains with that of OpenSSL. SEALANE_SEED draws other mixes. */
+/** Compares our verdict on generated chains with OpenSSL's. SEALANE_SEED draws other mixes. */
 import { createHash } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect, test } from "vitest";

@@ -57,7 +57,7 @@ function faultOf(
   if (own.unsupportedExtension !== undefined) return `has the unsupported extension ${own.unsupportedExtension}`;
   if (below.length === 0) return undefined;
   if (!own.x509.ca) return "may not issue certificates";
-  // §6.1.3 (b) and §6.1.4 (l): a certificate with which an issuer changes its key does not count.
+  // RFC 5280 §6.1: a certificate with which an issuer changes its key does not count.
   const counted = below.filter((each, depth) => depth === 0 || !isSelfIssued(each));
   if (counted.length - 1 > own.pathLengthMax) return "does not allow so many issuers below it";
   if (!counted.every((each, depth) => allowsNames(own, each, depth === 0))) return "does not allow a name below it";

@@ -65,7 +65,7 @@ function generalName(item: Item): Name {
   return { form, value: form === IP ? hex(item.content) : new TextDecoder("latin1").decode(item.content) };
 }
 
-/** Writes a line for each part. Case, spaces and the type of a string do not count (§7.1). */
+/** Writes a line for each part. Case, spaces and string types do not count (RFC 5280 §7.1). */
 function directoryText(name: Item): string {
   const attributeText = (attribute: Item): string => {
     const { text, bytes } = attribute.at(1);

@@ -204,6 +204,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/crypto/files",
         "@sealane/crypto/native",
         "@sealane/ledger/files",
+        "@sealane/ledger/receipt",
         "@sealane/transport",
         "@sealane/transport/tcp",
       ],

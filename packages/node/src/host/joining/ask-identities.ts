@@ -1,4 +1,4 @@
-/** Asks the service which keys it has had. An attested node cannot take its host's word for that. */
+/** Asks the service which keys it has had. An attested node cannot take its host's word for it. */
 import { setTimeout as delay } from "node:timers/promises";
 import { pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
