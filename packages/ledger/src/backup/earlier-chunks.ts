@@ -3,10 +3,10 @@
  * fills a hole in the same way, such as that of a damaged file that somebody has removed.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { entriesFrom } from "../chunks/chunk-walk.js";
-import { type Leaf, leafBefore } from "../chunks/earlier-chunk.js";
+import type { Leaf } from "../chunks/earlier-chunk.js";
 import { checkEarlierChunk, finishedChunk } from "../chunks/finished-chunk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
+import { signedLeaf } from "../chunks/signed-leaf.js";
 import { LedgerError } from "../errors.js";
 import type { FixedPart } from "./committed-part.js";
 import { type BackupPlace, backupContents, LEDGER_FOLDER, renamed } from "./place.js";
@@ -25,7 +25,7 @@ export async function copyEarlierChunks(
   onWritten: (file: LedgerFile) => void,
 ): Promise<void> {
   if (earlier[0] === undefined) return;
-  const startLeaf = await leafBeforeBackup(suite, place, earlier[0].last + 1);
+  const startLeaf = await signedLeaf(suite, backupContents(place).ledger, earlier[0].last);
   const written: string[] = [];
   let leaf = startLeaf;
   try {
@@ -55,12 +55,4 @@ async function checkCopies(
     if (copy === undefined) throw new LedgerError("gap", `${name} is missing from the backup. Run the backup again`);
     leaf = await checkEarlierChunk(suite, { ...copy, name: `the copy ${name}` }, leaf);
   }
-}
-
-async function leafBeforeBackup(suite: CryptoSuite, place: BackupPlace, start: number): Promise<Leaf> {
-  for await (const { bytes } of entriesFrom(backupContents(place).ledger, start)) {
-    const leaf = leafBefore(suite, start, [bytes]);
-    if (leaf !== undefined) return leaf;
-  }
-  throw new LedgerError("corrupt", "the backup has no signature");
 }

@@ -11,7 +11,7 @@
  */
 import { join } from "node:path";
 import type { CryptoSuite } from "@sealane/crypto";
-import type { Seqno } from "@sealane/wire";
+import { errorMessage, type Seqno } from "@sealane/wire";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
 import { entriesFrom } from "../chunks/chunk-walk.js";
 import { holding, type LedgerSource } from "../chunks/ledger-source.js";
@@ -19,9 +19,9 @@ import { checkEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { SnapshotAudit } from "../verify/snapshot-audit.js";
-import { damageIn } from "./archive-check.js";
-import { noteArchive } from "./archive-note.js";
-import { checkTarget } from "./archive-target.js";
+import { damageIn, markUnchecked, uncheckedIn } from "./archive-check.js";
+import { noteArchive, readArchiveNote } from "./archive-note.js";
+import { type ArchivePaths, checkTarget } from "./archive-target.js";
 import { noteDamage } from "./damage-note.js";
 import type { Disk } from "./disk.js";
 import { guarded, unless } from "./disk.js";
@@ -60,6 +60,7 @@ export interface Archived {
   readonly snapshot: { readonly name: string; readonly seqno: number };
   /**
    * Why these files did not pass their check. They move all the same, because the disk may be full.
+   * Each call also checks the files of earlier calls that have not passed yet.
    */
   readonly damage?: string;
 }
@@ -100,31 +101,47 @@ export async function archiveBelow(directory: string, target: string, options: A
       await checkTarget(disk, paths, old);
       return old;
     };
-    const checkedIn = async (folder: string, old: readonly ChunkName[]): Promise<Archived> => {
-      const damage = await damageIn(options.suite, { disk, folder, chunks: old }, ledger);
-      return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot, ...(damage && { damage }) };
-    };
-    const planned = await listOld();
-    if (options.dryRun === true) return checkedIn(directory, planned);
-    await disk.makeDirectory(target);
-    if (planned.length === 0) return { moved: [], firstSeqno: first, snapshot };
-    // A full disk has room for the note only after the first chunk has left.
-    const note = () => noteArchive(disk, directory, target, first - 1).then(() => true);
-    const noteIfRoom = () => note().catch(unless("ENOSPC", false)).catch(unless("EDQUOT", false));
-    let isNoted = await noteIfRoom();
-    // The node may have fetched an earlier chunk meanwhile. Once the note exists, the node adds no
-    // further chunk to this directory.
-    const old = await listOld();
-    for (const { name } of old) {
-      await move(disk, directory, target, name);
-      isNoted ||= await noteIfRoom();
+    const { dryRun = false } = options;
+    let old = await listOld();
+    const { folders } = await readArchiveNote(directory, disk);
+    if (!dryRun) await disk.makeDirectory(target);
+    if (!dryRun && old.length > 0) old = await moveAll(disk, paths, first - 1, listOld);
+    const unchecked = await uncheckedIn(disk, [...folders, target], old[0]?.first ?? first, first);
+    const own = old.map((chunk) => ({ ...chunk, folder: dryRun ? directory : target }));
+    let damage = await damageIn(options.suite, { disk, chunks: [...unchecked.chunks, ...own] }, ledger);
+    if (!dryRun) {
+      if (damage === undefined) await unchecked.removeMarks();
+      else damage += await noteDamage(disk, join(directory, "..")).then(() => "", notNoted);
     }
-    if (!isNoted) await note();
-    const result = await checkedIn(target, old);
-    // A note that cannot be written must not hide the damage from the caller.
-    if (result.damage !== undefined) await noteDamage(disk, join(directory, "..")).catch(() => {});
-    return result;
+    return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot, ...(damage && { damage }) };
   });
+}
+
+/** A note that cannot be written must not hide the damage from the caller. */
+function notNoted(error: unknown): string {
+  return `. A node there still counts as whole, because its file "damaged" cannot be written: ${errorMessage(error)}`;
+}
+
+async function moveAll(
+  disk: Disk,
+  { ledger, target }: ArchivePaths,
+  last: number,
+  listOld: () => Promise<ChunkName[]>,
+): Promise<ChunkName[]> {
+  // A full disk has room for the note only after the first chunk has left.
+  const note = () => noteArchive(disk, ledger, target, last).then(() => true);
+  const noteIfRoom = () => note().catch(unless("ENOSPC", false)).catch(unless("EDQUOT", false));
+  let isNoted = await noteIfRoom();
+  // The node may have fetched an earlier chunk meanwhile. Once the note exists, the node adds no
+  // further chunk to this directory.
+  const old = await listOld();
+  if (old[0] !== undefined) await markUnchecked(disk, target, old[0].first, last);
+  for (const { name } of old) {
+    await move(disk, ledger, target, name);
+    isNoted ||= await noteIfRoom();
+  }
+  if (!isNoted) await note();
+  return old;
 }
 
 async function oldestSnapshot(
