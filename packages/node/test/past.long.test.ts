@@ -97,6 +97,16 @@ describe("a node that joins from a snapshot", () => {
     expect(await readdir(second.dir)).toContain("damaged");
   });
 
+  it("does not count as a holder once a read has met a hole in its own copy", async () => {
+    const first = await started(await copyOf(stopped().dir));
+    const second = await joined(first, OPTIONS);
+    await until(() => holdingOf(first, second.node.nodeId)?.first === 1);
+    const path = join(second.dir, "ledger", await chunkOf(join(second.dir, "ledger"), stopped().lease));
+    await writeFile(path, (await readFile(path)).fill(0, 8));
+    await expectProven(second, "lease");
+    expect(holdingOf(second).damaged).toBe(true);
+  });
+
   it("keeps no damaged chunk, holds its last holder back, and continues after a restart", async () => {
     const { lease, deed } = stopped();
     const dir = await copyOf(stopped().dir);

@@ -14,6 +14,7 @@ import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
+import { lacksDescriptors } from "./directory/pace.js";
 import { NodePages, PAGES_FILE, unlessLostPage } from "./directory/page-storage.js";
 import { scrub, scrubIndexes } from "./directory/scrub.js";
 import { NodeHost } from "./node-host.js";
@@ -255,16 +256,22 @@ export class LocalNode implements RunningNode {
     if (type === "resume") peers?.announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
   }
 
-  async #scrubFiles({ unread, keyring, ledger }: Beginning, host: NodeHost): Promise<void> {
+  async #scrubFiles(beginning: Beginning, host: NodeHost): Promise<void> {
+    const { unread, keyring, ledger } = beginning;
     if (this.#site.dataDir.damage.isKnown) host.handle({ type: "files-damaged", isOfState: false });
     if (unread === undefined) return;
     const { settings, dataDir, problems } = this.#site;
     const files = { suite: settings.suite, dataDir, keyring, ledger };
     for await (const { what, cause, isOfState } of scrub(files, unread, Math.random, host.stopping)) {
+      if (lacksDescriptors(cause)) {
+        problems.failed("open its files to check them", cause);
+        return this.#scrubFiles(beginning, host);
+      }
       dataDir.damage.isKnown = true;
       host.handle({ type: "files-damaged", isOfState });
       problems.failed(what, cause);
     }
+    if (!host.stopping.aborted) problems.worked("open its files to check them");
   }
 
   async #scrubIndexes({ unread, start }: Beginning, host: NodeHost): Promise<void> {

@@ -7,6 +7,8 @@ import { errorCode } from "@sealane/wire";
 const FIRST_PAUSE_MS = 1_000;
 /** Each pause is this many times as long as the work before it. */
 const PAUSE_FACTOR = 30;
+/** A read waits for a file descriptor for about a minute. */
+const ATTEMPTS_MAX = 60;
 
 /** Pauses for the work since the last call, and then runs a read, whose time does not count. */
 export type Paced = <T>(read: () => Promise<T>) => Promise<T>;
@@ -15,7 +17,7 @@ export type Paced = <T>(read: () => Promise<T>) => Promise<T>;
 export function pacer(signal: AbortSignal): Paced {
   let resumedMs: number | undefined;
   return async (read) => {
-    for (;;) {
+    for (let attempt = 1; ; attempt++) {
       const pauseMs = resumedMs === undefined ? FIRST_PAUSE_MS : PAUSE_FACTOR * (performance.now() - resumedMs);
       await delay(Math.min(pauseMs, FIRST_PAUSE_MS), undefined, { signal, ref: false });
       try {
@@ -23,14 +25,14 @@ export function pacer(signal: AbortSignal): Paced {
         resumedMs = performance.now();
         return result;
       } catch (error) {
-        if (!lacksDescriptors(error)) throw error;
+        if (!lacksDescriptors(error) || attempt === ATTEMPTS_MAX) throw error;
       }
     }
   };
 }
 
 /** Such a failure says nothing about the file, so the read is repeated. */
-function lacksDescriptors(error: unknown): boolean {
+export function lacksDescriptors(error: unknown): boolean {
   return (
     error instanceof Error && (["EMFILE", "ENFILE"].includes(errorCode(error) ?? "") || lacksDescriptors(error.cause))
   );

@@ -19,7 +19,7 @@ import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorCode, seqno } from "@sealane/wire";
 import { type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
-import { type Paced, pacer } from "./pace.js";
+import { lacksDescriptors, type Paced, pacer } from "./pace.js";
 import { PAGES_FILE } from "./page-storage.js";
 
 /** The check of this many bytes takes some milliseconds at most. */
@@ -50,7 +50,7 @@ export interface Scrubbed {
 export interface ScrubFailure {
   /** It completes the sentence "This node cannot …". */
   readonly what: string;
-  /** It names the damaged file. */
+  /** It names the damaged file, unless the process only lacks file descriptors. */
   readonly cause: unknown;
   /** Whether the node needs that file to build its state again. */
   readonly isOfState: boolean;
@@ -169,7 +169,7 @@ async function checkSnapshot({ suite, dataDir, keyring }: Scrubbed, name: Snapsh
 }
 
 function damaged(path: string, error: unknown): unknown {
-  if (!(error instanceof LedgerError)) return error;
+  if (!(error instanceof LedgerError) || lacksDescriptors(error)) return error;
   if (error.code === "storage-failed") return new LedgerError(error.code, `${path} cannot be read: ${error.message}`);
   // The node still appends to its last chunk, so a copy of that lacks confirmed writes.
   const advice = `Copy the whole folder, with ${PAGES_FILE}, before you repair it from a backup. Never put a shorter file in its place`;

@@ -106,6 +106,7 @@ export class HeldFiles {
     const last = seqno(Math.min(through, this.#ledger.lastSeqno));
     return this.#ledger.read(seqno(from), last, bytesMax).catch((cause: unknown) => {
       if (errorCode(cause) === "not-found") return []; // They were rolled back or archived.
+      if (errorCode(cause) === "corrupt") this.#dataDir.damage.isKnown = true;
       throw cause;
     });
   }

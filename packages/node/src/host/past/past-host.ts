@@ -91,6 +91,7 @@ export class PastHost {
     if (source === undefined) {
       // If reading fails, the core gets no entries, as if they were lost.
       const entries = await this.#site.problems.watch("read its ledger", this.files.readOwn(from, through, bytesMax));
+      if (entries === undefined) await this.#syncDamage();
       // The core must know the archive before it chooses the next source.
       if (entries?.length === 0) await this.files.follow().then(() => this.#tellArchives());
       this.#host.handle({ type: "entries", id, entries: entries ?? [], firstHeld: this.#ledger.firstSeqno });
@@ -171,7 +172,7 @@ export class PastHost {
     }
   }
 
-  /** The core finds damage when it reads, and `ledger archive` when it moves a chunk. */
+  /** The core and the ledger find damage in a read, and `ledger archive` when it moves a chunk. */
   async #syncDamage(): Promise<void> {
     const { dataDir } = this.#site;
     const coreKnows = unlessThrown(LostPageError, () => this.#host.core.vitals.hasScrubFailed) === true;
