@@ -42,20 +42,29 @@ export function pastText(past: PastState | undefined): string {
   const sound = past.nodes.filter(({ holds }) => holds?.damaged !== true);
   const whole = sound.filter(({ id, holds, answers }) => answers && holds?.first === 1 && !isLate(id)).length;
   const damaged = past.nodes.length - sound.length;
-  if (first === 1 && damaged > 0) {
+  if (damaged > 0) {
     const advice = 'Stop that node, and repair it until `sealane ledger verify` passes. Then delete its file "damaged"';
-    return `DAMAGED on ${damaged} ${damaged === 1 ? "node" : "nodes"}, and whole on ${whole} of ${past.nodes.length}. ${advice}`;
+    const text = `DAMAGED on ${damaged} ${damaged === 1 ? "node" : "nodes"}, and whole on ${whole} of ${past.nodes.length}. ${advice}`;
+    return first === 1 ? text : `${lackText(past, first)}. ${text}`;
   }
   if (first === 1 && whole === 0)
     return "UNCLEAR: only a late node has the first entries, and it may lack the next ones";
   if (first === 1) return `whole on ${whole} of ${past.nodes.length} ${past.nodes.length === 1 ? "node" : "nodes"}`;
+  return lackText(past, first);
+}
+
+function lackText(past: PastState, first: number): string {
   const lacking = `the entries 1 to ${first - 1}`;
-  if (past.nodes.some(({ holds }) => holds === null))
-    return `UNCLEAR: only a node that has not said what it holds can have ${lacking}`;
+  if (!lacksOldestEntries(past)) return `UNCLEAR: only a node that has not said what it holds can have ${lacking}`;
   const advice = past.nodes.some(({ holds }) => holds?.first === 1)
     ? "Start the node that has them"
     : "Start a node with --archive and a backup";
   return `NOT WHOLE: no node that answers has ${lacking}, so they have no history and no proofs. ${advice}`;
+}
+
+/** A node that has not said what it holds may have them, as during an upgrade from 0.3.0. */
+export function lacksOldestEntries(past: PastState): boolean {
+  return (firstHeld(past) ?? 1) > 1 && past.nodes.every(({ holds }) => holds !== null);
 }
 
 export function holdingText({ first, firstOnDisk, damaged }: Holding): string {

@@ -76,3 +76,10 @@ test("ledger archive makes room all the same, but fails and names the chunk", as
   const { status } = await resumed(options);
   expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
 });
+
+test("status fails if no node has the oldest entries", async () => {
+  const { options, name } = await damagedNode();
+  await rm(join(options.dataDir, "ledger", name));
+  const { status } = await resumed(options);
+  expect(await status()).toMatchObject({ code: 1, out: expect.stringMatching(/^service: .*oldest.*NOT WHOLE/s) });
+});

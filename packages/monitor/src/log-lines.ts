@@ -38,7 +38,7 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       const lastCopy =
         heldOnly === undefined
           ? ""
-          : `No other node has the entries ${heldOnly.first} to ${heldOnly.last}. Keep the disk of the silent node. `;
+          : `No other node is known to have a good copy of the entries ${heldOnly.first} to ${heldOnly.last}. Keep the disk of the silent node. `;
       const message =
         `Node ${node} was silent for ${Math.floor(silentMs / 1_000)} s, so the spare ${by} has taken its place. ` +
         lastCopy +

@@ -16,7 +16,7 @@ import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import type { Lateness } from "../late-nodes.js";
 import { askLedgerTime, warnOfLedgerTime } from "../ledger-time.js";
-import { askPast, holdingText, pastText } from "../past.js";
+import { askPast, holdingText, lacksOldestEntries, pastText } from "../past.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
@@ -28,7 +28,7 @@ export function addStatus(program: Command, io: Io): void {
     summary: "show whether the service works, and its nodes",
     description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-      "nodes that ask to join. The exit code is 1 if the service cannot commit, if missing or late nodes leave it none to spare, or if a node has found a damaged file.",
+      "nodes that ask to join. The exit code is 1 if the service cannot commit, if missing or late nodes leave it none to spare, if a node has found a damaged file, or if no node has the oldest entries.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
   }).option(
     "--json",
@@ -79,6 +79,12 @@ function verdictOf(
     return { ...soundness, isHealthy: false, reason: "refuses calls, because a migration has failed" };
   if (past?.nodes.some(({ holds }) => holds?.damaged))
     return { ...soundness, isHealthy: false, reason: `${soundness.reason}. A node has a damaged file` };
+  if (past !== undefined && lacksOldestEntries(past))
+    return {
+      ...soundness,
+      isHealthy: false,
+      reason: `${soundness.reason}. No node that answers has the oldest entries`,
+    };
   return soundness;
 }
 

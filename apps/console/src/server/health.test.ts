@@ -100,3 +100,19 @@ test.each([
   expect(said).toContain(words);
   expect(said).not.toMatch(/node|primary|majority/i);
 });
+
+test("the last good copy is named if all other nodes are damaged", () => {
+  const nodes = IDS.map((id) => ({ id, holds: { first: 1, damaged: id !== "c" }, answers: true }));
+  const { warnings } = healthOf({ states: [a, b, c], isConfirmed: true, stalledMs: 0, past: { nodes } });
+  expect(warnings).toEqual([expect.stringMatching(/at c may have the last good copy of the entries 1 to 9/)]);
+});
+
+test.each([
+  [{ first: 1, damaged: true }, "damaged"],
+  [{ first: 20 }, "oldest entries"],
+])("the headline follows the weakest part, also if a spare holds %j", (holds, words) => {
+  const primary = state("a", { nodes: a.nodes.map((node) => ({ ...node, spare: node.id === "c" })) });
+  const nodes = IDS.map((id) => ({ id, holds: id === "c" ? holds : { first: holds.first }, answers: true }));
+  const health = healthOf({ states: [primary, b, c], isConfirmed: true, stalledMs: 0, past: { nodes } });
+  expect(health).toMatchObject({ state: "warn", detail: expect.stringContaining(words) });
+});

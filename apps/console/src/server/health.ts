@@ -31,6 +31,8 @@ export interface Seen {
   readonly late?: readonly LateNode[] | undefined;
 }
 
+type Verdict = Pick<views.Health, "state" | "text" | "detail">;
+
 /** The node that knows most: the primary of the latest view, if it answers. */
 export function bestOf([first, ...others]: Seen["states"]): NodeState {
   const rank = ({ phase, view, role, committed }: NodeState) => [
@@ -52,10 +54,10 @@ export function healthOf(seen: Seen): views.Health {
   const nodes = listed.map((node) => nodeOf(node, best, seen));
   const voters = nodes.filter((_, at) => listed[at] !== undefined && countsForMajorities(listed[at]));
   return {
-    ...verdictOf(best, voters, seen),
+    ...withPast(verdictOf(best, voters, seen), seen.past),
     nodes,
     committed: best.committed,
-    warnings: [...migrationWarnings(seen), ...pastWarnings(seen.past, nodes)],
+    warnings: [...migrationWarnings(seen), ...pastWarnings(seen.past, nodes, parseTxId(best.committed).seqno)],
   };
 }
 
@@ -64,7 +66,18 @@ export function migrationWarnings({ upgrade }: Seen): readonly string[] {
   return failure === null ? [] : [`The migration ${JSON.stringify(current)} has failed: ${failure}`];
 }
 
-function pastWarnings(past: PastState | undefined, nodes: readonly views.Node[]): readonly string[] {
+function withPast(verdict: Verdict, past: PastState | undefined): Verdict {
+  if (past === undefined || verdict.state === "bad") return verdict;
+  const troubles = [
+    ...(past.nodes.some(({ holds }) => holds?.damaged) ? ["A node has a damaged file."] : []),
+    ...((firstHeld(past) ?? 1) > 1 ? ["No node is known to have the oldest entries."] : []),
+  ];
+  return troubles.length === 0
+    ? verdict
+    : { ...verdict, state: "warn", detail: [verdict.detail, ...troubles].join(" ") };
+}
+
+function pastWarnings(past: PastState | undefined, nodes: readonly views.Node[], committed: number): readonly string[] {
   const first = past && firstHeld(past);
   if (past === undefined || first === undefined) return [];
   if (first > 1) {
@@ -74,9 +87,10 @@ function pastWarnings(past: PastState | undefined, nodes: readonly views.Node[])
     ];
   }
   return nodes.flatMap(({ id, address, firstSeqno }) => {
-    const only = firstSeqno === null ? undefined : heldOnlyBy(past, id);
-    return only === undefined
-      ? []
+    const only = firstSeqno === null ? undefined : heldOnlyBy(past, id, committed);
+    if (only === undefined) return [];
+    return past.nodes.some((other) => other.id !== id && other.holds?.damaged)
+      ? `The node at ${address} may have the last good copy of the entries ${only.first} to ${only.last}. Keep it until another node is repaired.`
       : `Only the node at ${address} has the entries ${only.first} to ${only.last}. Keep it until another node has fetched them.`;
   });
 }
@@ -85,7 +99,7 @@ function verdictOf(
   best: NodeState,
   voters: readonly views.Node[],
   { isConfirmed, stalledMs, upgrade, late = [] }: Seen,
-): Pick<views.Health, "state" | "text" | "detail"> {
+): Verdict {
   const stopped = (detail: string) => ({ state: "bad", text: "Writes do not commit", detail }) as const;
   const needed = moreThanHalf(voters.length);
   const count = (...states: readonly views.State[]) => voters.filter(({ state }) => states.includes(state)).length;

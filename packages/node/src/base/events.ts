@@ -131,7 +131,7 @@ export type Happening =
       readonly node: NodeId;
       readonly by: NodeId;
       readonly silentMs: number;
-      /** The entries that no other node holds. The silent node's disk may be their last copy. */
+      /** The entries of which the silent node's disk may have the last good copy. */
       readonly heldOnly?: { readonly first: number; readonly last: number };
     }
   /**

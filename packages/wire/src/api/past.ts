@@ -68,11 +68,18 @@ export function firstHeld({ nodes, late = [] }: PastState, without?: string): nu
 /**
  * Finds the entries that the service would lack without a node. If nobody knows what that node has,
  * it may have all of them.
+ * @param committed - The last committed entry. With it, a node is the only holder of all its
+ * entries if another node is damaged and none can take its place.
  * @returns undefined if another node that answers has all that this one has.
  */
-export function heldOnlyBy(past: PastState, id: string): { readonly first: number; readonly last: number } | undefined {
+export function heldOnlyBy(
+  past: PastState,
+  id: string,
+  committed?: number,
+): { readonly first: number; readonly last: number } | undefined {
   const node = past.nodes.find((each) => each.id === id);
   const first = node?.holds?.first ?? 1;
-  const others = firstHeld(past, id);
+  const isOtherDamaged = past.nodes.some((other) => other !== node && other.holds?.damaged);
+  const others = firstHeld(past, id) ?? (isOtherDamaged && committed !== undefined ? committed + 1 : undefined);
   return node === undefined || others === undefined || others <= first ? undefined : { first, last: others - 1 };
 }

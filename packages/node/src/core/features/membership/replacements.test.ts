@@ -18,6 +18,7 @@ class Bench {
   readonly outputs = new OutputQueue<never>(true);
   /** The first entry that each node holds. */
   firsts = [1, 1, 1, 1];
+  damaged: number[] = [];
   removedNodes: readonly NodeId[] = [];
   commitSeqno = 0;
   nowMs = 0;
@@ -58,7 +59,12 @@ class Bench {
     };
     // Only these parts of the log are used.
     const config = { id: this.world.first.id, timing, replaceAfterMs };
-    const nodes = () => this.ids.map((id, at) => ({ id, holds: { first: this.firsts[at] }, answers: at !== 2 }));
+    const nodes = () =>
+      this.ids.map((id, at) => ({
+        id,
+        holds: { first: this.firsts[at], damaged: this.damaged.includes(at) },
+        answers: at !== 2,
+      }));
     const holdings = { state: () => ({ nodes: nodes() }) };
     this.replacements = replacementsOf({ config, log, outputs: this.outputs } as unknown as NodeParts, holdings);
   }
@@ -99,6 +105,14 @@ describe("Replacements", () => {
     bench.run(11_500, 0, 1, 3);
     bench.commitSeqno = LAST + 1;
     expect(bench.run(100, 0, 1, 3)).toEqual(["c,s", "only it has 1 to 39"]);
+  });
+
+  it("warns of the last good copy if all other nodes are damaged", () => {
+    const bench = new Bench();
+    bench.damaged = [0, 1, 3];
+    bench.run(11_500, 0, 1, 3);
+    bench.commitSeqno = LAST + 1;
+    expect(bench.run(100, 0, 1, 3)).toEqual(["c,s", `only it has 1 to ${LAST}`]);
   });
 
   it.each<[string, (bench: Bench) => void]>([

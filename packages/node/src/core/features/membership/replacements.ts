@@ -43,7 +43,7 @@ export function replacementsOf(
     if (written === undefined || log.replica.commitSeqno < written.txId.seqno) return;
     // A later primary may have rolled the replacement back.
     if (log.replica.status(written.txId) === "committed") {
-      const heldOnly = heldOnlyBy(holdings.state(nowMs), written.swap.node);
+      const heldOnly = heldOnlyBy(holdings.state(nowMs), written.swap.node, written.txId.seqno - 1);
       outputs.observe?.({ ...written.swap, ...(heldOnly && { heldOnly }) });
     }
     written = undefined;
