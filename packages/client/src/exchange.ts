@@ -152,8 +152,11 @@ export class Exchange {
         if (question.writeId !== undefined && namesTransaction(error)) throw error;
         if (question.writeId?.isFence && error.code === "undecided") throw error;
         // `undecided` stays true, whatever happens later. A timeout without an answer says less
-        // than an earlier error.
-        const gotNoAnswer = error.code === "timeout" && error.status === undefined;
+        // than an earlier error, and a dead node says less than one that lacks the entries.
+        const gotNoAnswer =
+          error.code === "timeout"
+            ? error.status === undefined
+            : error.code === "unreachable" && reason?.code === "not-held" && !question.writeId;
         if (reason === undefined || (reason.code !== "undecided" && !gotNoAnswer)) reason = error;
         // These two errors never go away: missing old entries, and a node of another service.
         hopeless ??= new Set();

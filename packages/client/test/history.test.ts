@@ -110,6 +110,10 @@ describe("client.history", () => {
     expect({ seqnos, end }).toEqual({ seqnos: [2, 9], end: "done" });
   });
 
+  test("gives the reason of the node that has answered, and not that of a dead one", async () => {
+    expect(await taken([refusal("not-held", 404, true), new Error("gone")])).toMatchObject({ end: "not-held" });
+  });
+
   test("fails at once when no node has the entries", async () => {
     const held = await taken([refusal("not-held", 404, true)]);
     expect(held).toMatchObject({ seqnos: [], end: "not-held", paths: { length: 2 } });
