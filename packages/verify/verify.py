@@ -878,6 +878,7 @@ def check_proof(given, trust, checkpoint, path):
             end = {"until": iso(page.issuedAt if at is None else at + 1)}
         pages.check_statement("key", key=to_base64(page.key), change=change.txId.seqno if change else 0, **end)
     return pages.facts(is_linked, is_exact or encloses(change, later), kind="proof", key=page.key, at=at,
+                       following=later and later.txId,
                        row=row, has_older=change is not None and row is None, is_over=True)
 
 
@@ -1249,7 +1250,9 @@ def check_bundle(given, trust, policy):
     facts.level, facts.has_checkpoint, row = level_of(facts, is_witnessed), bool(checkpoint), facts.row
     if bundle.callers is not None:
         callers = check_proof(bundle.callers, None, checkpoint, paths[1])
-        is_own = row and (callers.map, callers.key.decode(), callers.at) == (USERS_MAP, row.caller, row.txId)
+        is_before = row and isinstance(callers.at, Record) and callers.at.seqno == row.txId.seqno - 1
+        entry = callers.following if is_before else callers.at
+        is_own = row and (callers.map, callers.key.decode(), entry) == (USERS_MAP, row.caller, row.txId)
         need(is_own, "the proof of the caller is about somebody else")
         facts.level = weakest(facts.level, side_level(facts, callers, callers.lacks_no_change, is_witnessed))
         row.user = user_of(callers.row if callers.row and callers.row.txId != row.txId else None)
