@@ -65,7 +65,15 @@ async function withCaller(client: Client, alone: VerifiedProof, request: ProofRe
   const { change } = alone.facts;
   if (change?.caller === undefined || migrationOf(change.caller) !== undefined) return alone;
   const endpoint = mapPath(USERS_MAP, "history?key64", utf8(change.caller));
-  const user = await getProof(client, { endpoint }, { ...request, at: formatTxId(change.txId), callers: false });
+  const recordAt = (at: string) => getProof(client, { endpoint }, { ...request, at, callers: false });
+  const { view, seqno } = change.txId;
+  let user = await recordAt(formatTxId(change.txId));
+  if (user.facts.change?.txId.seqno === seqno) {
+    // The entry has changed its caller's record too. A view begins with an entry of its primary, so
+    // the entry before a caller's has the same view.
+    const before = await recordAt(`${view}.${seqno - 1}`);
+    if (before.facts.change?.value !== undefined) user = before;
+  }
   const proof = bundleText({ proof: alone.proof, callers: user.proof });
   const verdict = await verify(proof, { ...trustOf(client, request), kinds: ["proof"] });
   if (verdict.error !== undefined) throw refusal("a node's proof of the caller", verdict.error);
