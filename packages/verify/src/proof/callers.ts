@@ -16,11 +16,15 @@ const RECORDS_MAX = 100_000;
 export async function withCaller(facts: ProofFacts, page: string, options: ProofOptions): Promise<ProofFacts> {
   const own = await verifyProof(page, sideOptions(options, page)).catch(blamePage);
   const { caller, txId } = facts.change ?? {};
-  const { map, key, at, change, basis } = own;
-  const isAtChange = at !== undefined && "txId" in at && txId !== undefined && formatTxId(at.txId) === formatTxId(txId);
+  const { map, key, at, change, next, basis } = own;
+  const moment = at !== undefined && "txId" in at ? at.txId : undefined;
+  // If the entry has changed the record too, a proof at that entry cannot show the one before it.
+  const entry = next !== undefined && moment?.seqno === (txId?.seqno ?? 0) - 1 ? next.txId : moment;
+  const isAtChange =
+    at !== undefined && entry !== undefined && txId !== undefined && formatTxId(entry) === formatTxId(txId);
   if (caller === undefined || !isAtChange || map !== USERS_MAP || !equalBytes(key, utf8(caller)))
     throw falseProof("its record of a user is not that of its caller");
-  let callers = sidePart(own, facts, basis === "ledger" || change?.txId.seqno === txId.seqno);
+  let callers = sidePart(own, facts, basis === "ledger" || change?.txId.seqno === moment?.seqno);
   const { reference } = options;
   if (reference !== undefined && facts.standing !== "former") {
     const answer = await reference.key({ map, key, at });
