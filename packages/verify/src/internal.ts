@@ -4,6 +4,7 @@ export { describeFinding } from "./describe/describe.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";
 export { doubtOf, readingOf, type ShownChange } from "./keys/reading.js";
 export { type KeyPart, typedBytes } from "./keys/typed-key.js";
+export { mishapOf } from "./kinds.js";
 export { unansweredOf } from "./level.js";
 export { formatWithCodecs } from "./proof/document.js";
 export { refusedFor } from "./refusal.js";

@@ -4,6 +4,7 @@ import { decodeAscii, decodeText, InputError } from "@sealane/crypto/input";
 import { concatBytes, utf8 } from "@sealane/wire";
 import type { AuditFacts } from "./audit-file/events.js";
 import { HEAD_BYTES, isAuditFile } from "./audit-file/lines.js";
+import { mishapOfJson, mishapOfUnknown } from "./mishaps.js";
 import { type Bundle, bundleIn } from "./proof/bundle.js";
 import { PROOF_BYTES_MAX } from "./proof/document.js";
 import type { ProofFacts, StateFacts } from "./proof/facts.js";
@@ -56,11 +57,26 @@ export type Finding =
   | { readonly kind: "witness-proof"; readonly facts: WitnessedFacts }
   | { readonly kind: "checkpoint"; readonly facts: WitnessedCheckpoint };
 
-/** Like `identify`, also for a stream. @throws {ReceiptError} `too-large`. */
+/** Like `identifyOriginal`, also for a stream. @throws {ReceiptError} */
 export async function evidenceIn(file: FileContent): Promise<Evidence | undefined> {
   return typeof file === "string" || ArrayBuffer.isView(file)
-    ? identify(file)
+    ? identifyOriginal(file)
     : identifyChunks(file[Symbol.asyncIterator]());
+}
+
+/** Like `identify`. @throws {ReceiptError} `malformed`, which names a mishap. */
+export function identifyOriginal(file: Uint8Array | string): Evidence | undefined {
+  const evidence = identify(file);
+  const mishap = mishapOf(file, evidence);
+  if (mishap !== undefined) throw mishap;
+  return evidence;
+}
+
+/** Only the reader of an auditor's file finds a mishap inside of one. */
+export function mishapOf(file: Uint8Array | string, evidence: Evidence | undefined): ReceiptError | undefined {
+  if (evidence === undefined) return mishapOfUnknown(file);
+  const ascii = evidence.kind === "proof" || evidence.kind === "receipt" ? decodeAscii(file) : "";
+  return ascii.startsWith("{") ? mishapOfJson(file, ascii) : undefined;
 }
 
 /** @returns undefined for any other file. */
@@ -78,8 +94,8 @@ export function identify(file: Uint8Array | string): Evidence | undefined {
 }
 
 /**
- * Like `identify`, but reads no more of an auditor's file than its beginning.
- * @throws {ReceiptError} `too-large`.
+ * Like `identifyOriginal`, but reads no more of an auditor's file than its beginning.
+ * @throws {ReceiptError} `malformed` or `too-large`.
  */
 export async function identifyChunks(chunks: AsyncIterator<Uint8Array>): Promise<Evidence | undefined> {
   const read: Uint8Array[] = [];
@@ -98,7 +114,7 @@ export async function identifyChunks(chunks: AsyncIterator<Uint8Array>): Promise
     length -= chunk.length;
     whole.set(chunk, length);
   }
-  return identify(whole);
+  return identifyOriginal(whole);
 }
 
 /** A damaged bundle stays a proof, whose verifier then refuses it. */

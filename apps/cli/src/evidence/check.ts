@@ -16,10 +16,10 @@ import {
 import { refusedFor } from "@sealane/verify/internal";
 import { anchorOf, isOtherSigner, visibleText } from "@sealane/verify/parts";
 import { formatTxId, type TxId } from "@sealane/wire";
-import { CliError } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { EvidenceFile } from "./evidence-file.js";
 import type { WithFlags } from "./key-history.js";
+import { Refusal } from "./refusal.js";
 
 export type CheckFlags = WithFlags | { readonly serviceCert?: string; readonly with?: undefined };
 
@@ -101,13 +101,4 @@ async function adviceForOldKey(file: EvidenceFile): Promise<string> {
   const anchor = await anchoredPart(file.content()).then(anchorOf, () => undefined);
   if (anchor === undefined && file.kind !== "receipt") return "";
   return `. If the service had another key then, ${howToConfirm(anchor?.rootTxId)}`;
-}
-
-/** The file is false, or does not meet a demand. */
-export class Refusal extends CliError {
-  readonly verdict: Invalid;
-  constructor(message: string, verdict: Invalid) {
-    super(message, { cause: verdict.error });
-    this.verdict = verdict;
-  }
 }

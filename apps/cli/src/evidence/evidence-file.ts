@@ -3,11 +3,13 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { anchoredPart, type FileContent, type Kind, ReceiptError } from "@sealane/verify";
+import { mishapOf, refusedFor } from "@sealane/verify/internal";
 import { anchorOf, HEAD_BYTES, identify, isAuditFile, KIND_NAMES, PROOF_BYTES_MAX } from "@sealane/verify/parts";
 import { utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { readInput } from "../inputs.js";
 import { parseBegun } from "../proof/salt.js";
+import { Refusal } from "./refusal.js";
 
 /** Nothing in it is verified. */
 export interface EvidenceFile {
@@ -21,7 +23,7 @@ export interface EvidenceFile {
 
 /**
  * @param what - What the file should be, such as "a receipt".
- * @throws {CliError} if it cannot be read or is empty.
+ * @throws {CliError} if it cannot be read, is empty, or has had a mishap.
  */
 export async function openEvidence(path: string, what: string): Promise<EvidenceFile> {
   if (await isAuditFileOnDisk(path)) {
@@ -32,6 +34,9 @@ export async function openEvidence(path: string, what: string): Promise<Evidence
   if (bytes.length === 0) throw new CliError(`"${path}" is empty. Get it again`);
   if (parseBegun(bytes)) throw new CliError(`"${path}" has a salt, but no proof yet. Run \`sealane proof file\` again`);
   const evidence = identify(bytes);
+  const mishap = mishapOf(bytes, evidence);
+  if (mishap !== undefined)
+    throw new Refusal(`the file is not valid: ${mishap.message} (${mishap.code})`, refusedFor(undefined, mishap));
   const isSalted = evidence?.kind === "proof" && evidence.salt !== undefined;
   return { path, kind: evidence?.kind, isSalted, content: () => bytes };
 }

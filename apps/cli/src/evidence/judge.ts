@@ -8,8 +8,9 @@ import type { Io } from "../io.js";
 import { progress } from "../proof/progress.js";
 import { saltedDigest } from "../proof/salt.js";
 import { witnessesOf } from "../witness/quorum.js";
-import { type Checked, type CheckFlags, checkFile, Refusal } from "./check.js";
+import { type Checked, type CheckFlags, checkFile } from "./check.js";
 import type { EvidenceFile } from "./evidence-file.js";
+import { Refusal } from "./refusal.js";
 
 export type Question = NonNullable<VerifyOptions["asked"]>;
 

@@ -4,23 +4,24 @@ import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { descriptionLines, factsJson } from "../proof/render.js";
 import { renderWitnessed } from "../witness/quorum.js";
-import { Refusal } from "./check.js";
 import { openEvidence } from "./evidence-file.js";
 import { type JudgeFlags, judgeFile } from "./judge.js";
 import { whyLimited } from "./limits.js";
 import { listRows } from "./list.js";
+import { Refusal } from "./refusal.js";
 
 /** @throws {CliError} unless the result is `proven`. */
 export async function verifyFile(io: Io, path: string, flags: JudgeFlags): Promise<void> {
-  const file = await openEvidence(path, KIND_NAMES.proof);
   const printJson = (json: object) => io.printLine(visibleText(JSON.stringify(json)));
-  const { verdict, options, fingerprint } = await judgeFile(io, file, flags).catch(async (error: unknown) => {
+  async function refuse(error: unknown): Promise<never> {
     if (flags.json === true && error instanceof Refusal) {
       const { result, kind = null, title, reason, error: cause, fileAlone } = error.verdict;
       await printJson({ ok: false, result, kind, level: fileAlone?.level ?? null, title, code: cause.code, reason });
     }
     throw error;
-  });
+  }
+  const file = await openEvidence(path, KIND_NAMES.proof).catch(refuse);
+  const { verdict, options, fingerprint } = await judgeFile(io, file, flags).catch(refuse);
   const { result, kind, level, title } = verdict;
   const witnessed = verdict.witnessed && renderWitnessed(verdict.witnessed);
   if (flags.json === true) {

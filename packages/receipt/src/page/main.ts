@@ -1,7 +1,8 @@
 /** The page that checks proofs and receipts from files, links and pasted text. */
 import { decodeText, readBase64, readCertificates } from "@sealane/crypto/input";
 import { ReceiptError } from "@sealane/verify";
-import { bundleText, identify, RECEIPT_BYTES_MAX } from "@sealane/verify/parts";
+import { mishapOf } from "@sealane/verify/internal";
+import { bundleText, identify, RECEIPT_BYTES_MAX, readAuditLines } from "@sealane/verify/parts";
 import { base64, fromBase64 } from "@sealane/wire";
 import { ReceiptElement } from "../element.js";
 import { linkTo, openLink, type Proof } from "../link.js";
@@ -50,7 +51,7 @@ async function update(isExample = false): Promise<void> {
 
 /** Text can be a proof or a receipt in JSON, a receipt in COSE as base64, or a link. */
 function proofOf(given: string): Proof {
-  const proof = given.startsWith("{") ? { receipt: given } : (coseOf(given) ?? openLink(given));
+  const proof = /^"?\{/.test(given) ? { receipt: given } : (coseOf(given) ?? openLink(given));
   return record === undefined ? proof : { ...proof, record };
 }
 
@@ -76,14 +77,20 @@ function offer(whole: Proof & { readonly service: Uint8Array }): void {
 async function take(list: Iterable<File>): Promise<void> {
   record = undefined;
   let hasService = false;
+  let hint: string | undefined;
   for (const file of list) {
     if (file.size > FILE_BYTES_MAX) return refuse(`${file.name} has more than 64 MiB`);
     const bytes = new Uint8Array(await file.arrayBuffer());
-    const isProof = identify(bytes)?.kind === "proof";
+    const evidence = identify(bytes);
+    const isProof = evidence?.kind === "proof";
+    const whyNot =
+      evidence?.kind === "audit-file" ? await aboutReport(evidence.content) : mishapOf(bytes, evidence)?.message;
     const content =
       bytes.length > RECEIPT_BYTES_MAX && !isProof ? "" : (orUndefined(() => decodeText(bytes).trim()) ?? "");
     if (bytes[0] === COSE_FIRST_BYTE) text.value = base64(bytes);
     else if (isProof || /^\{.*"proof"/s.test(content) || coseOf(content)) text.value = content;
+    // A PDF or a mail may be the proven record. A certificate in it must not be trusted.
+    else if (whyNot !== undefined && evidence?.kind !== "receipt") [record, hint] = [bytes, whyNot];
     else if (POLICY_LINES.every((line) => line.test(content))) receipt.setAttribute("policy", content);
     else {
       // A record in JSON may quote a certificate, and that must not become the trusted one.
@@ -94,8 +101,19 @@ async function take(list: Iterable<File>): Promise<void> {
       hasService ||= certificates !== undefined;
     }
   }
-  if (text.value.trim() === "" && record !== undefined) return refuse("none of these files is a receipt or a proof");
+  if (text.value.trim() === "" && record !== undefined)
+    return refuse(hint ?? "none of these files is a receipt or a proof");
   await update();
+}
+
+async function aboutReport(chunks: AsyncIterable<Uint8Array>): Promise<string> {
+  try {
+    for await (const _ of readAuditLines(chunks));
+    return "this is an auditor's file. Check it with `sealane verify`";
+  } catch (error) {
+    if (error instanceof ReceiptError) return error.message;
+    throw error;
+  }
 }
 
 async function refuse(reason: string): Promise<void> {

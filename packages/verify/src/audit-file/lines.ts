@@ -14,6 +14,7 @@
  */
 import { decodeAscii, decodeTextStream, InputError } from "@sealane/crypto/input";
 import { WireError } from "@sealane/wire";
+import { isSavedPage, isWrappedViewer, savedAgain, wrappedReport } from "../mishaps.js";
 import { membersIn, PROOF_BYTES_MAX } from "../proof/document.js";
 import { ReceiptError } from "../receipt/errors.js";
 import { type FileTimestamp, fileTimestamps } from "../timestamp/stamps.js";
@@ -28,6 +29,8 @@ const LINE_CHARS_MAX = PROOF_BYTES_MAX;
 const ESCAPE = /\\(?:u(003c|007f|(?!00[0-7])[\da-f]{4})|\\|((?:u[\da-f]{0,3})?)$)/g;
 /** Ours has about 100 kB. */
 const VIEWER_CHARS_MAX = 4 * 1024 * 1024;
+/** A short line that names a format, and one with a path, may come before the first page. */
+const LINES_TO_FIRST_PAGE = 3;
 /** How much of a file `isAuditFile` needs. */
 export const HEAD_BYTES = 64;
 
@@ -60,13 +63,18 @@ export async function* readAuditLines(
 ): AsyncGenerator<string, void> {
   let isInPages = false;
   const lines = splitLines(decodeTextStream(chunks), () => isInPages);
+  let viewer = "";
   try {
-    const viewer = await readViewer(lines);
+    viewer = await readViewer(lines);
     const first = await readFirstLine(lines);
     onHead?.({ viewer, ...first });
     isInPages = true;
     yield* readPages(lines);
   } catch (error) {
+    if (error instanceof ReceiptError && isWrappedViewer(viewer)) {
+      // A mailer wraps the data too. If that is whole, somebody has changed only the viewer.
+      if (error.code === "malformed" || (await hasBrokenLine(lines))) throw wrappedReport(error.code);
+    }
     throw error instanceof InputError ? new ReceiptError("malformed", `the file is damaged: ${error.message}`) : error;
   } finally {
     await lines.return();
@@ -137,7 +145,18 @@ async function readViewer(lines: AsyncIterator<string>): Promise<string> {
     if (line.value === DATA_START) return viewer.slice(0, -1);
     viewer += `${line.value}\n`;
   }
+  if (isSavedPage(viewer)) throw savedAgain();
   throw new ReceiptError("malformed", "this page holds no export. It is cut off, or is not an auditor's file");
+}
+
+async function hasBrokenLine(lines: AsyncIterator<string>): Promise<boolean> {
+  for (let count = 0; count < LINES_TO_FIRST_PAGE; count++) {
+    // The file is refused already, and a second fault must not hide the first.
+    const line = await lines.next().catch(() => undefined);
+    if (line === undefined || line.done === true || line.value === DATA_END) break;
+    if (!line.value.startsWith("{") || !line.value.endsWith("}")) return true;
+  }
+  return false;
 }
 
 /**
@@ -192,6 +211,7 @@ async function* readPages(lines: AsyncIterable<string>): AsyncGenerator<string, 
 
 /** Undoes the escapes of `auditFilePage` in a piece of a page. */
 function unescaped(piece: string): [text: string, openEscape: string] {
+  if (piece.startsWith("</plaintext></div>")) throw savedAgain();
   if (piece.includes("<")) throw new ReceiptError("malformed", "HTML was added to the file's data");
   let openEscape = "";
   const text = piece.replace(ESCAPE, (all, code: string | undefined, open: string | undefined) => {
