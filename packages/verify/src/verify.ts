@@ -4,7 +4,7 @@ import { requireAsked } from "./asked.js";
 import { checkFile } from "./audit-file/file-check.js";
 import { describeFinding } from "./describe/describe.js";
 import { iso, limit } from "./describe/words.js";
-import { type Evidence, type FileContent, type Finding, identify, identifyChunks, type Kind } from "./kinds.js";
+import { type Evidence, type FileContent, type Finding, identifyChunks, identifyOriginal, type Kind } from "./kinds.js";
 import { type Level, reaches, sidePartsOf } from "./level.js";
 import { cannotCheck, isContent, requireFit, requireValid } from "./options.js";
 import { withCaller } from "./proof/callers.js";
@@ -60,7 +60,7 @@ export async function verify<K extends Kind = Kind>(file: FileContent, options: 
   const chunks = isWhole ? undefined : file[Symbol.asyncIterator]();
   let kind: Kind | undefined;
   try {
-    const evidence = isWhole ? identify(file) : chunks && (await identifyChunks(chunks));
+    const evidence = isWhole ? identifyOriginal(file) : chunks && (await identifyChunks(chunks));
     if (evidence === undefined)
       throw new ReceiptError("malformed", "this is not a receipt, a proof, an auditor's file or a checkpoint");
     ({ kind } = evidence);
