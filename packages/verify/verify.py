@@ -1609,6 +1609,31 @@ def check_file(stream, trust, policy, on_row):
                   origin=checkpoint.origin, size=checkpoint.size, root=checkpoint.root, has_checkpoint=True)
 
 
+def mishap_of(stream, error):
+    """Names what an ordinary program has done to a file that is refused already. A forger can imitate that."""
+    stream.seek(0)
+    start = stream.read(2**20).replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xfe\xff \t\r\n")
+    original, wrapped = "Ask for the original file", "its long lines were wrapped, as a mailer does"
+    for pattern, mishap in (
+        (rb"PK\x03\x04|\x1f\x8b", "this is a zip or gzip archive. Unpack it, and check the original file in it"),
+        (rb"%PDF-", f"this is a PDF, and a print proves nothing. {original}"),
+        (rb"From: .?Saved by |(<![^>]*>\s*){0,4}<html[^>]*><head>.*sealane",
+         f"this page was saved again from a browser, so do not rely on anything that it shows. {original}"),
+        (rb"(?=From |[\w-]+:).*^MIME-Version:",
+         "this is a whole email. Save its attachment, and check that original file"),
+        (rb'"(\{[\s\\nrt]*\\"|<!doctype html)', f"its text is in quotes, as JSON.stringify writes it. {original}"),
+        (rb'\{.*"proof"\s*:\s*"\{\\"format\\":\\"sealane',
+         f'this is the whole result of proof(). {original}, which is the text of its member "proof"'),
+    ):
+        if re.match(pattern, start, re.IGNORECASE | re.DOTALL | re.MULTILINE):
+            return mishap
+    if isinstance(error, json.JSONDecodeError) and re.match(rb'\{"[^\r\n]{58,4096}[\r\n]+ ?[^\s{]', start):
+        return f"{wrapped}. {original} in a zip archive"
+    if start.startswith(b"<!doctype html") and len(start) > 50_000 and max(map(len, start.splitlines())) <= 4096:
+        return f"{wrapped}. That can hide any other change, so do not open it in a browser. {original} in a zip archive"
+    return None
+
+
 # The verdict
 
 
@@ -1752,7 +1777,12 @@ def verdict_of(options, on_row):
         else:
             trust.add_identities(parse_json(given))
     with open(options.file, "rb") as stream:
-        facts = check_file(stream, trust, policy, on_row)
+        try:
+            facts = check_file(stream, trust, policy, on_row)
+        except (Refused, *MALFORMED) as error:
+            mishap = stream.seekable() and mishap_of(stream, error)
+            need(not mishap, mishap)
+            raise
     if options.references and not hasattr(facts, "standing"):
         raise WrongOptions("--with is not for this kind of file")
     if options.list and not hasattr(facts, "viewer"):
