@@ -7,6 +7,8 @@ import { openLink, type Proof } from "./link.js";
 import type { Verdict } from "./verdict.js";
 
 const STYLE = `:host{display:block;overflow-wrap:anywhere}
+:host(:defined)>div{display:block}
+:host(:not(:defined))::before{content:"This page was saved, so it shows no verdict. Check the original file again."}
 *{margin:0;padding:0}
 *+*{margin-top:.7em}
 .title{font-size:1.5em;font-weight:600}
@@ -76,7 +78,8 @@ export class ReceiptElement extends HTMLElement {
         : "Is this your service? Compare the fingerprint of the service's key:";
       shown.push(create("p", "", question), create("pre", "", serviceId));
     }
-    this.#root.replaceChildren(...shown);
+    // Only the style reveals it, and only while this script runs. So a saved page has no verdict.
+    this.#root.replaceChildren(Object.assign(create("div", "", ...shown), { hidden: true }));
     // A strict Content-Security-Policy forbids a style element. Older browsers have nothing else.
     if (Reflect.has(this.#root, "adoptedStyleSheets")) {
       const sheet = new CSSStyleSheet();

@@ -64,7 +64,7 @@ test.each([
 });
 
 test("the reader says when the viewer was changed", async () => {
-  const changed = file.replace("<main>", "<main><p>Nothing was removed in March.</p>");
+  const changed = file.replace("<header>", "<header><p>Nothing was removed in March.</p>");
   expect(await read(changed)).toMatchObject({ hasOwnViewer: false, pages });
 });
 

@@ -126,7 +126,8 @@ describe("the auditor's file in Chromium", () => {
   });
 
   test("a script with a changed letter does not run", async () => {
-    const { verdict } = await open(honest.replace("is complete so far", "is complete so fat"));
+    const { page, verdict } = await open(honest.replace("is complete so far", "is complete so fat"));
+    expect(await page.getByRole("heading").textContent()).toBe("Nothing is checked yet");
     expect(verdict).toEqual(["bad", "Nothing is checked yet"]);
   });
 

@@ -174,3 +174,5 @@ addEventListener("beforeprint", () => {
 });
 addEventListener("afterprint", foldDetails);
 void check();
+// This reveals the page (see audit.css), now that the check has removed any saved verdict.
+customElements.define("no-verdict", class extends HTMLElement {});
