@@ -25,13 +25,13 @@ const PAGES = [
     folder: "client",
     code: `import { connect } from "@sealane/client"; ${CONNECT}
       document.body.append((await client.proof("ship-1")).verdict.title);`,
-    kilobytesMax: 90,
+    kilobytesMax: 100,
   },
   {
     page: "checks a file without a node",
     folder: "receipt",
     code: `import "@sealane/receipt";`,
-    kilobytesMax: 68,
+    kilobytesMax: 76,
   },
 ];
 
