@@ -61,7 +61,7 @@ const drawnMap = fc.record({
   isState: fc.boolean(),
 });
 
-/** @param runs - Each one is a service with two maps, two migrations of each, and their questions. */
+/** @param runs - Each is a service with two maps, two migrations of each, and their questions. */
 export async function expectOnlyTrueAnswers(runs: number): Promise<void> {
   const property = fc.asyncProperty(drawnMap, drawnMap, async (records, orders) => {
     const service = await lived({ records, orders });

@@ -12,11 +12,11 @@ import { ReceiptError } from "./receipt/errors.js";
 import { quoted } from "./visible-text.js";
 
 /**
- * A key or a prefix in text is as `sealane list` shows it, and the map's codec encodes it. Bytes are
- * as the map stores them. Times are in ms since 1970.
+ * A key or a prefix in text is as `sealane list` shows it, and the map's codec encodes it. Bytes
+ * are as the map stores them. Times are in ms since 1970.
  */
 export interface Asked {
-  /** Without it, a file that shows no change must be about `records`. */
+  /** Without it, an empty answer fits a key or a prefix only if it is about `records`. */
   readonly map?: string | undefined;
   /** For a row of an audit log, these are the values of its key, with commas between them. */
   readonly key?: string | Uint8Array | undefined;
@@ -51,7 +51,8 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
   if (Object.values(given).every((value) => value === undefined)) return;
   const own = subjectOf(finding, given);
   const reading = readingIn(finding);
-  if (reading?.isEmpty && given.map === undefined && own.map !== RECORDS_MAP) {
+  const needsMap = (given.key ?? given.prefix) !== undefined || reading?.codecs.length === 0;
+  if (needsMap && reading?.isEmpty && given.map === undefined && own.map !== RECORDS_MAP) {
     const why = `it shows nothing of the map ${shown(own.map ?? "")}. If that is the map which you mean, name it too`;
     throw new ReceiptError("other-question", why);
   }

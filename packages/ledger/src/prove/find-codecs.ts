@@ -60,8 +60,8 @@ function* seqnoAt({ committed, lastTime, firstStamp }: KnownMap, moment?: Moment
 }
 
 /**
- * Looks for the last write up to `at` from both sides. The links of a quiet map lead there soon, and
- * a scan soon meets a busy one.
+ * Looks for the last write up to `at` from both sides. The links of a quiet map lead there soon,
+ * and a scan soon meets a busy one.
  * @param later - A later entry that changes the map.
  * @returns undefined if there is no such write.
  */

@@ -18,7 +18,7 @@ export const keyCodecs: Field<readonly KeyCodec[]> = list<KeyCodec>({
   write: (codec) => codec,
 });
 
-/** @param keys - Some keys of the entry. Release 0.3.0 named no codec, whichever had written them. */
+/** @param keys - Some keys of the entry. Release 0.3.0 named no codec, whichever wrote them. */
 export function keyCodecOf(named: CodecForms | undefined, keys: readonly Uint8Array[] = []): KeyCodec {
   if (named !== undefined) return named.key === "text" && named.value === "json" ? "plain" : (named.key ?? null);
   return keys.every((key) => !key.includes(0) && decoded(key, "text").type === "text") ? "plain" : null;
