@@ -1219,7 +1219,13 @@ def user_of(record):
     return {"roles": read(user["roles"], [text]), "credentials": user["credentials"], "txId": record.txId.text}
 
 
-TIMESTAMPS = [{"checkpoint": text, "token": from_base64, "path": [digest]}]
+TIMESTAMPS = [{"checkpoint": text, "token": from_base64, "path": [digest],
+               "shared?": {"size": number, "root": digest, "path": [digest]}}]
+
+
+def has_fork(timestamps):
+    """Exactly the files with such a time stamp have the newer version of their format (P 10)."""
+    return any(stamp.shared is not None for stamp in timestamps or [])
 
 
 def open_checkpoint(note, policy, timestamps=None):
@@ -1241,7 +1247,8 @@ def check_bundle(given, trust, policy):
              "timestamps?": TIMESTAMPS}
     bundle = read(given if "proof" in given else {"proof": given}, shape)
     is_older_form = "proof" not in given or set(given) == {"salt", "proof"}
-    need(is_older_form or bundle.format == "sealane/bundle/1", "the file has an unknown format")
+    known = "sealane/bundle/2" if has_fork(bundle.timestamps) else "sealane/bundle/1"
+    need(is_older_form or bundle.format == known, "the file has an unknown format")
     checkpoint, is_witnessed = open_checkpoint(bundle.checkpoint, policy, bundle.timestamps)
     count = 1 if bundle.callers is None else 2
     need(len(bundle.paths or []) == (count if checkpoint else 0), "the paths do not fit the checkpoint")
@@ -1275,7 +1282,8 @@ class AuditFile:
         self.head = read(self.value(), {"version": number, "serviceCertificate": text, "checkpoint?": text,
                                         "timestamps?": TIMESTAMPS, "title?": text, "issuer?": text})
         is_plain = (self.head.checkpoint, self.head.title, self.head.issuer) == (None, None, None)
-        need(self.head.version in ((1, 2) if is_plain else (2,)), "the version is unknown")
+        newest = 3 if has_fork(self.head.timestamps) else 2
+        need(self.head.version in ((1, 2) if is_plain else (newest,)), "the version is unknown")
         self.checkpoint = None
         self.ahead = self.value()
 

@@ -388,7 +388,9 @@ test("a folder's report has its time stamps, and a client without `report` gets 
   await writer.append(VEGA);
   await writer.close();
   async function check(name: string, lacks: object, ...flags: string[]) {
-    const url = await serveConsole(Object.assign(await open(at("ledger")), lacks));
+    const url = await serveConsole(
+      Object.assign(await open(at("ledger"), { checkpoints: { timestamp: authority.url } }), lacks),
+    );
     await writeFile(at(name), (await askConsole(url, "audit", { map: "records" })).answer?.content ?? "");
     return (await ok("verify", at(name), "--service-cert", at("ledger/service.pem"), ...flags)).join("\n");
   }
@@ -396,7 +398,7 @@ test("a folder's report has its time stamps, and a client without `report` gets 
     check("stamped.html", {}, "--timestamp-ca", at("tsa/root.pem")),
     check("plain.html", { report: undefined, events: undefined }),
   ]);
-  expect(stamped).toMatch(/1 change.*time-stamped/);
+  expect(stamped).toMatch(/1 change.*with time stamps/);
   expect(plain).toContain("The period is complete: 1 change");
 });
 

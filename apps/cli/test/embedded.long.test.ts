@@ -1,7 +1,7 @@
 /** The commands on the folder of an embedded ledger. */
 
 import { spawnSync } from "node:child_process";
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { readFile, rename, rm, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { open } from "@sealane/embedded";
 import { openLogSource } from "@sealane/operate/store";
@@ -42,7 +42,7 @@ test("`events` finds a caller's events in a period, and prints their text as tex
   expect(await events(2, "--from 2025-12-01 --to 2025-11-01")).toContain("before --to");
 });
 
-test("after a restore that has lost an event, the old log still stamps an earlier report", async () => {
+test("after a restore that has lost an event, the others keep their time stamps", async () => {
   const at = await newDirectory();
   const authority = await startAuthority(at("tsa"));
   async function append(value) {
@@ -50,9 +50,12 @@ test("after a restore that has lost an event, the old log still stamps an earlie
     await ledger.append(value);
     await ledger.close();
   }
+  const from = new Date();
   await append("first");
   const to = new Date();
   await append("kept");
+  // The first time stamp of this write also covers the lost one.
+  await run(0, "put", "last", "1", "--data-dir", at("ledger"));
   await run(0, "backup", at("backup"), "--data-dir", at("ledger"));
   await append("lost");
   const key = at("ledger/member0.encryption.private.pem");
@@ -64,10 +67,40 @@ test("after a restore that has lost an event, the old log still stamps an earlie
   onTestFinished(() => restored.close());
   expect((await restored.append("new")).key).toBe("0000000003");
   const checkpoints = { log: await openLogSource(at("ledger/log")) };
-  await writeFile(at("report.html"), await restored.report({ to, checkpoints }));
+  await writeFile(at("report.html"), await restored.report({ from, to, checkpoints }));
   const trust = ["--service-cert", at("new/service.pem"), "--timestamp-ca", authority.rootFile];
   expect(await run(0, "verify", at("report.html"), ...trust)).toMatch(/complete: 1 change.*time-stamped/);
   await expect(restored.report({ checkpoints, onPage() {} })).rejects.toThrow("After a restore, begin a new log");
+
+  await restored.close();
+  await rename(at("ledger/log"), at("new/former-log"));
+  const stamping = await open(at("new"), { checkpoints: { timestamp: authority.url } });
+  onTestFinished(() => stamping.close());
+  await writeFile(at("all.html"), await stamping.report({ from, onPage() {} }));
+  const { proof, facts } = await stamping.proof("last");
+  await writeFile(at("last.json"), proof);
+  const [name] = (await readFile(at("new/former-log/timestamps/index"), "utf8")).split("\n").slice(-2);
+  const token = await readFile(at(`new/former-log/timestamps/${name}`), "base64");
+  const [{ txId }] = facts.recoveries;
+  const accepting = [...trust, "--accept-recovery", `${txId.view}.${txId.seqno}`];
+  const python = (file: string) =>
+    spawnSync(program("python3"), [VERIFY_PY, at(file), ...trust.slice(0, 2)], { encoding: "utf8" }).stdout;
+  for (const file of ["all.html", "last.json"]) {
+    const text = await readFile(at(file), "utf8");
+    expect(text).toContain(token);
+    expect(await run(0, "verify", at(file), ...accepting)).toContain(", time-stamped");
+    expect(python(file)).toContain("time stamps, which were not checked");
+    await writeFile(at(file), text.replace(/("shared":\{[^[]*\[")[^"]*/, `$1${"A".repeat(43)}=`));
+    expect(await run(1, "verify", at(file), ...accepting)).toContain("belongs to another history");
+    await writeFile(
+      at(file),
+      text
+        .replace('{"version":3,', '{"version":2,')
+        .replace('{"format":"sealane/bundle/2', '{"format":"sealane/bundle/1'),
+    );
+    expect(await run(1, "verify", at(file), ...accepting)).toContain("malformed");
+    expect(python(file)).not.toContain("time stamps, which were not checked");
+  }
 });
 
 test("commands use a folder with and without its program, and after a restore", { timeout: 120_000 }, async () => {
@@ -132,8 +165,20 @@ test("proofs and files carry the time stamps of the folder's log", { timeout: 12
     await run(code, "proof", ...words);
     return run(code, ...words);
   };
-  const exported = () =>
-    run(0, "proof", "export", "--from", "2020-01-01", "--record", "--out", at("audit.html"), "--force", ...folder);
+  const exported = (code = 0, ...more: string[]) =>
+    run(
+      code,
+      "proof",
+      "export",
+      "--from",
+      "2020-01-01",
+      "--record",
+      "--out",
+      at("audit.html"),
+      "--force",
+      ...folder,
+      ...more,
+    );
   for (const key of ["a", "b"]) {
     await run(0, "put", key, "1", ...folder);
     expect(await publish(0)).toContain("time-stamped by 127.0.0.1");
@@ -143,9 +188,18 @@ test("proofs and files carry the time stamps of the folder's log", { timeout: 12
   await run(0, "proof", "get", "a", "--out", at("a.json"), ...folder);
   expect(await verify(0, "a.json")).toMatch(/^Transaction .*, time-stamped \d+ seconds? later/);
   expect(await verify(1, "a.json", "--timestamp-within", "1s")).toContain("proves little");
-  await exported();
-  expect(await verify(0, "audit.html")).toContain("time-stamped up to");
+  expect(await exported()).toContain("Add --wait");
+  expect(await verify(1, "audit.html")).toContain("its end has none");
   expect((await readFile(at("audit.html"), "utf8")).match(/"token":"/g)).toHaveLength(2);
+  expect(await exported(1, "--wait", "1ms")).toContain("has got no time stamp within");
+  let isWaiting = true;
+  const waiting = exported(0, "--wait", "1m").finally(() => {
+    isWaiting = false;
+  });
+  while (isWaiting) await publish(0);
+  expect(await waiting).not.toContain("will not pass");
+  expect(await verify(0, "audit.html")).toMatch(/with time stamps up to .*, but none before/);
+  expect(await verify(1, "audit.html", "--timestamp-pause", "30d")).toContain("its time stamps pause for");
 
   await run(0, "put", "c", "1", ...folder);
   expect(await run(0, "proof", "get", "c", "--out", at("c.json"), ...folder)).toContain("no time stamp covers");

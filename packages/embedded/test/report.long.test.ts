@@ -17,14 +17,13 @@ async function stamping() {
     verify(file, { serviceCertificate, timestamps: { authority: timestampAuthority(authority.root) } });
   return { folder, authority, ledger, check };
 }
-const STAMPED = { result: "proven", title: expect.stringContaining("time-stamped") };
+const STAMPED = { result: "proven", title: expect.stringMatching(/with time stamps up to .*, but none before \S+$/) };
 
 test("a report has its time stamps, and fails if the authority does", async () => {
   const { folder, authority, ledger, check } = await stamping();
   await ledger.append(1);
   expect(await check(await ledger.report({ title: "November", callers: true }))).toMatchObject(STAMPED);
   const reader = await opened(folder);
-  expect(await check(await reader.report())).toMatchObject(STAMPED);
 
   authority.answer = () => "<html>";
   await ledger.append(2);

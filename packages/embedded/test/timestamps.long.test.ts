@@ -33,7 +33,10 @@ test.each([
   const { folder, authority, errors, ledger, check } = await setUp(options);
   await ledger.put("old", 1);
   const first = await check((await ledger.proof("old")).proof);
-  expect(first).toMatchObject({ result: "proven", title: expect.stringMatching(/, time-stamped \d+ seconds? later$/) });
+  expect(first).toMatchObject({
+    result: "proven",
+    title: expect.stringMatching(/, time-stamped \d+ seconds? later \(only the write\)$/),
+  });
   expect(first.dated.slowest.authority).toBe("CN=Test signer");
   await ledger.put("new", 2);
   await ledger.proof("new");
@@ -68,7 +71,7 @@ test("a late, foreign, changed or missing token does not pass", async () => {
   const moved = (ms: number) => ({ authority: (...args) => ({ ...real(...args), timeMs: real(...args).timeMs + ms }) });
   expect(await check(proof, moved(400 * DAY_MS))).toMatchObject({
     result: "limited",
-    title: expect.stringContaining("only 401 days later"),
+    title: expect.stringContaining("only 400 days 1 minute later"),
   });
   expect(await check(proof, { delayMsMax: 0 })).toMatchObject({ result: "limited" });
   expect(await check(proof, moved(-DAY_MS))).toMatchObject({

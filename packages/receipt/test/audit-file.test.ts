@@ -57,7 +57,7 @@ test.each([
   ["a page after its end", `${file}${pages[0]}\n`],
   ["a page inside a comment", file.replace('\n{"format"', '\n<!--{"format"')],
   ["a second start for a browser", file.replace('{"version":1,', '{"version":1,"a":"--><plaintext>",')],
-  ["a newer version", file.replace('{"version":1,', '{"version":3,')],
+  ["a newer version", file.replace('{"version":1,', '{"version":4,')],
   ["a byte that is no text", Buffer.from(file.replace("invoice-1", "invoice\xff1"), "latin1")],
 ])("a file with %s is refused", async (_, changed) => {
   await expect(read(changed)).rejects.toMatchObject(MALFORMED);

@@ -1,6 +1,7 @@
 /** Entry point `@sealane/verify/internal`: what only sibling packages need. It may change. */
 
 export { describeFinding } from "./describe/describe.js";
+export { timestampProblems } from "./describe/timestamps.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";
 export { doubtOf, readingOf, type ShownChange } from "./keys/reading.js";
 export { type KeyPart, typedBytes } from "./keys/typed-key.js";
@@ -8,3 +9,5 @@ export { mishapOf } from "./kinds.js";
 export { unansweredOf } from "./level.js";
 export { formatWithCodecs } from "./proof/document.js";
 export { refusedFor } from "./refusal.js";
+export { type ChosenTimestamps, chooseTimestamps } from "./timestamp/choose.js";
+export { inheritTimestamps, isTimestampDue, keepTimestamps, loggedTimestamps } from "./timestamp/stamp-log.js";

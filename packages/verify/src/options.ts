@@ -31,7 +31,7 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
     [...WITH_ROOT, "witness-proof", "checkpoint"],
   ],
   timestamps: [
-    "{ authority: timestampAuthority(pem), delayMsMax? }",
+    "{ authority: timestampAuthority(pem), delayMsMax?, pauseMsMax? }",
     isTimestamps,
     ["proof", "audit-file", "state-file"],
   ],
@@ -115,8 +115,9 @@ function isReference(value: unknown): boolean {
 }
 
 function isTimestamps(value: unknown): boolean {
-  const { authority, delayMsMax = 0, ...others } = fieldsOf(value);
-  return isFunction(authority) && typeof delayMsMax === "number" && delayMsMax >= 0 && Object.keys(others).length === 0;
+  const { authority, delayMsMax = 0, pauseMsMax = 0, ...others } = fieldsOf(value);
+  const hasBounds = [delayMsMax, pauseMsMax].every((ms) => typeof ms === "number" && ms >= 0);
+  return isFunction(authority) && hasBounds && Object.keys(others).length === 0;
 }
 
 function isWitnesses(value: unknown): boolean {

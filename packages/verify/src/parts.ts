@@ -137,6 +137,7 @@ export {
 } from "./receipt/receipt-crypto.js";
 export { type ReceiptStatement, statementOf } from "./receipt/statement.js";
 export { type VerifyReceiptOptions, verifyReceipt } from "./receipt/verify-receipt.js";
+export { timestampsFor } from "./timestamp/choose.js";
 export {
   type FileTimestamp,
   listTimestamps,
@@ -145,7 +146,7 @@ export {
   timestampName,
 } from "./timestamp/stamps.js";
 export { quoted, visibleText } from "./visible-text.js";
-export { addWitnesses, lastSeqnoOf, timestampsFor } from "./witness/add-witnesses.js";
+export { addWitnesses, lastSeqnoOf } from "./witness/add-witnesses.js";
 export {
   type Cosignature,
   cosign,

@@ -126,6 +126,7 @@ async function checkBundle(
   }
   inLog?.end();
   anchors.date(facts.change === undefined ? [] : [facts.change]);
+  anchors.dateEnd(content, facts);
   return facts;
 }
 

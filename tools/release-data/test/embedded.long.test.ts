@@ -43,12 +43,35 @@ function inTodaysWords(verdict) {
   return JSON.parse(text, (name, value) => (name === "parts" && isReport ? value.toSpliced(-1, 0, limit) : value));
 }
 
+/** Its time stamps cover only the changes. So its export, which has no statement, is `limited`. */
+function withEndUnstamped(verdict) {
+  const [head, ...rows] = verdict.lines;
+  if (head?.timestamps === undefined) return verdict;
+  const open =
+    head.kind === "proof"
+      ? "The time stamp does not show that the key had no later change."
+      : "No time stamp shows that nothing is missing. An old copy of the ledger, which lacks later changes, gives such a file too. Ask for a file with a recorded and stamped statement.";
+  const parts = head.parts.flatMap((part) => {
+    const text = part.text.replace("cut off the end", "dropped changes between two time stamps");
+    return text === part.text
+      ? part
+      : [
+          { isLimit: true, text: open },
+          { ...part, text },
+        ];
+  });
+  if (head.kind === "proof")
+    return { ...verdict, lines: [{ ...head, parts, title: `${head.title} (only the write)` }] };
+  const title = head.title.replace(/time-stamped .*/, "but only what it shows has time stamps, and its end has none");
+  return { ...verdict, exitCode: 1, lines: [{ ...head, ok: false, result: "limited", parts, title }, ...rows] };
+}
+
 describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (release) => {
   test("gets the same exit code and facts for each file", async () => {
     const { dir, report } = await dataOf(release);
     await expectVerdicts(
       join(dir, "embedded"),
-      report.embedded?.verdicts.map(release === "0.4.0" ? inTodaysWords : (same) => same),
+      report.embedded?.verdicts.map((each) => (release === "0.4.0" ? withEndUnstamped(inTodaysWords(each)) : each)),
     );
   });
 

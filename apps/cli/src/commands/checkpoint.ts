@@ -32,10 +32,11 @@ export function addCheckpoint(program: Command, io: Io): void {
     .requiredOption("--ledger <place>", "the directory of a node, or a backup")
     .requiredOption("--state-dir <dir>", "where it keeps the log's private key and what it has signed")
     .option("--origin <name>", "the first time: the log's name for ever, such as example.com/deeds")
+    .option("--former-log <place>", "once after a restore: the log before it, whose time stamps this one takes")
     .option("--policy <file>", "the witnesses to ask, with their addresses (default: none)")
     .option(
       "--timestamp <url>",
-      "a time-stamp authority (RFC 3161) to ask whenever the log has grown; repeat it for several (default: none)",
+      "a time-stamp authority (RFC 3161) to ask whenever the log has grown, or else hourly; repeat it for several (default: none)",
       collect(String),
     )
     .option(

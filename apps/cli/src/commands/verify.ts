@@ -88,10 +88,18 @@ export function addCheckOptions(command: Command): Command {
       "with --policy: the quorum must have signed within this time",
       duration(1, AGE_S_MAX, "s"),
     )
-    .option("--timestamp-ca <file>", "demand a time stamp from an authority with this certificate for each change")
+    .option(
+      "--timestamp-ca <file>",
+      "demand time stamps from an authority with this certificate, for each change and for the end",
+    )
     .option(
       "--timestamp-within <duration>",
-      "with --timestamp-ca: how long after its write a change may have been stamped (default: 2d)",
+      "with --timestamp-ca: how late a change or the end may have been stamped (default: 2d)",
+      duration(1, AGE_S_MAX, "s"),
+    )
+    .option(
+      "--timestamp-pause <duration>",
+      "with --timestamp-ca: the longest pause between time stamps that passes (default: any)",
       duration(1, AGE_S_MAX, "s"),
     )
     .option("--json", "print the result as one JSON line, and one more for each row with --list");
@@ -107,6 +115,8 @@ export function checkFlagsOf(command: Command): JudgeFlags {
   if (flags.maxAge !== undefined && flags.policy === undefined) throw usageError("--max-age needs --policy");
   if (flags.timestampWithin !== undefined && flags.timestampCa === undefined)
     throw usageError("--timestamp-within needs --timestamp-ca");
+  if (flags.timestampPause !== undefined && flags.timestampCa === undefined)
+    throw usageError("--timestamp-pause needs --timestamp-ca");
   const url = flags.with === undefined ? undefined : addressIn(flags.with);
   if (isTyped("secrets") && (flags.with === undefined || url !== undefined || isFile(flags.with)))
     throw usageError("--secrets needs --with and a ledger");

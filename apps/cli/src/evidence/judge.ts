@@ -22,8 +22,9 @@ export type JudgeFlags = CheckFlags & {
   readonly checkpoints?: string;
   readonly maxAge?: number;
   readonly timestampCa?: string;
-  /** In seconds. */
+  /** Both are in seconds. */
   readonly timestampWithin?: number;
+  readonly timestampPause?: number;
   readonly file?: string;
   readonly claims?: string;
   readonly list?: boolean;
@@ -71,11 +72,19 @@ export async function judgeFile<K extends Kind = Kind>(
   }
 }
 
-async function timestampsOf({ timestampCa, timestampWithin }: JudgeFlags): Promise<VerifyOptions["timestamps"]> {
+async function timestampsOf({
+  timestampCa,
+  timestampWithin,
+  timestampPause,
+}: JudgeFlags): Promise<VerifyOptions["timestamps"]> {
   if (timestampCa === undefined) return undefined;
   const { timestampAuthority } = await import("@sealane/verify/timestamps");
   const authority = await readInput(timestampCa, "the certificate of the time-stamp authority", timestampAuthority);
-  return { authority, delayMsMax: timestampWithin && 1_000 * timestampWithin };
+  return {
+    authority,
+    delayMsMax: timestampWithin && 1_000 * timestampWithin,
+    pauseMsMax: timestampPause && 1_000 * timestampPause,
+  };
 }
 
 function requireFitting({ path, kind, isSalted }: EvidenceFile, flags: JudgeFlags): void {

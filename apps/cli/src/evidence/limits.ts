@@ -1,6 +1,7 @@
 /** Says why a genuine file is not proven, and what its reader can do about that. */
 
 import type { Valid } from "@sealane/verify";
+import { timestampProblems } from "@sealane/verify/internal";
 import { lostInRecovery } from "./accepted-recoveries.js";
 import { howToConfirm } from "./check.js";
 
@@ -16,6 +17,8 @@ export function whyLimited(verdict: Valid, acceptedRecoveries?: readonly string[
   if (slowest !== undefined && slowest.delayMs > delayMsMax)
     return "the time stamp came later than --timestamp-within allows, so it proves little";
   if (unstamped > 0) return "a change has no time stamp. Ask the operators for a newer file";
+  const [problem] = verdict.dated ? timestampProblems(verdict.dated) : [];
+  if (problem !== undefined) return `the file is genuine, but ${problem.short}`;
   if (level === "unconfirmed" && facts.standing === "former") return `${FORMER_KEY} ${howToConfirm(facts.rootTxId)}`;
   if (verdict.kind === "audit-file" && verdict.facts.events?.missing)
     return "events were changed or removed. --list shows which ones are missing";

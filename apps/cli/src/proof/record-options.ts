@@ -16,12 +16,14 @@ export const CHECKPOINTS =
   "what `sealane checkpoint publish` writes, or its web address; the file gets its time stamps";
 
 export interface WitnessFlags {
-  /** Without it, the file gets only the time stamps that the log has now. */
+  /** Without it, the file gets only time stamps. */
   readonly policy: string | undefined;
   readonly checkpoints: string;
   /** Nobody has asked for them, so a file without any is no failure. */
   readonly isOptional?: boolean;
   readonly waitMs: number;
+  /** Whether the command waits for a time stamp. Undefined if it has no flag for that. */
+  readonly awaitsStamp?: boolean;
   readonly serviceCert: string;
 }
 
@@ -54,7 +56,10 @@ export function addRecordOptions(
     .option("--policy <file>", "record, wait for a quorum of these witnesses, and put their signatures into the file")
     .option("--checkpoints <place>", CHECKPOINTS)
     .addOption(
-      new Option("--wait <duration>", "with --policy: give up waiting after this time")
+      new Option(
+        "--wait <duration>",
+        "give up waiting for witnesses after this time; typed without --policy: record, and wait for a time stamp",
+      )
         .argParser(duration(0, WAIT_MS_MAX))
         .default(WAIT_MS_DEFAULT, "5m"),
     );
@@ -70,8 +75,16 @@ export function recordFlagsOf(command: Command): RecordFlags {
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
   const acceptedRecoveries = acceptedRecoveriesOf(command);
   if (policy === undefined || !isTyped("policy")) {
-    if (isTyped("wait")) throw usageError("--wait needs --policy on the command line");
-    return { record, callers, acceptedRecoveries, witnesses: timestampFlagsOf(command) };
+    const stamping = timestampFlagsOf(command);
+    const awaitsStamp = isTyped("wait");
+    if (awaitsStamp && stamping === undefined)
+      throw usageError("--wait needs --policy or --checkpoints on the command line");
+    return {
+      record: record || awaitsStamp,
+      callers,
+      acceptedRecoveries,
+      witnesses: stamping && { ...stamping, waitMs, awaitsStamp },
+    };
   }
   if (checkpoints === undefined) throw usageError("--policy needs --checkpoints, the place of the published log");
   return { record: true, callers, acceptedRecoveries, witnesses: { policy, checkpoints, waitMs, serviceCert } };

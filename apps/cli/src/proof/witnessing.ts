@@ -4,11 +4,12 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join, parse } from "node:path";
-import { coveringNote } from "@sealane/client/report/internal";
+import { coveringNote, untilStamped } from "@sealane/client/report/internal";
 import { decodeText, decodeTextStream } from "@sealane/crypto/input";
 import { isOwnViewer } from "@sealane/receipt/audit";
 import type { FileContent, LogSource, Valid, VerifyOptions } from "@sealane/verify";
-import { addWitnesses, lastSeqnoOf, readNote, timestampsFor, type WitnessPolicy } from "@sealane/verify/parts";
+import { type ChosenTimestamps, chooseTimestamps } from "@sealane/verify/internal";
+import { addWitnesses, lastSeqnoOf, readNote, type WitnessPolicy } from "@sealane/verify/parts";
 import { errorMessage, utf8 } from "@sealane/wire";
 import { CliError, exitCodeOf } from "../cli-error.js";
 import { durationText } from "../durations.js";
@@ -96,10 +97,19 @@ async function verdictOf(
 
 async function withWitnesses(io: Io, content: () => FileContent, witnessing: Witnessing, signal: AbortSignal) {
   const { flags, policy, log } = witnessing;
+  if (flags.awaitsStamp === true) {
+    const wait = durationText(flags.waitMs);
+    const onWait = (): void => io.warnLine(`sealane: waiting for the next time stamp of the log, for up to ${wait}.`);
+    if (!(await untilStamped(await lastSeqnoOf(content()), { log, waitMs: flags.waitMs, signal, onWait })))
+      throw new CliError(
+        `the log has got no time stamp within ${wait}. Run \`sealane checkpoint publish\` during the wait`,
+      );
+  }
   const note = policy
     ? await witnessedNote(io, await lastSeqnoOf(content()), { flags, policy, log }, signal)
     : await readNote(log);
-  const stamps = await timestampsFor(content(), log, note);
+  const chosen = await chooseTimestamps(content(), log, note);
+  const { timestamps: stamps } = chosen;
   if (policy === undefined && stamps.length === 0) {
     if (flags.isOptional !== true) throw new CliError("the log has no time stamp for these entries yet");
     const folder = shell.word(dirname(flags.checkpoints));
@@ -110,12 +120,26 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
     const plain = content();
     return typeof plain === "string" || plain instanceof Uint8Array ? [decodeText(plain)] : decodeTextStream(plain);
   }
+  if (stamps.length > 0) warnOfLacks(io, chosen, flags);
   return (async function* () {
     for await (const part of addWitnesses(content(), log, note, stamps)) {
       signal.throwIfAborted();
       yield part;
     }
   })();
+}
+
+function warnOfLacks(
+  io: Io,
+  { isStamped, isBacked, lateness }: ChosenTimestamps,
+  { awaitsStamp, policy }: WitnessFlags,
+): void {
+  if (lateness !== undefined) io.warnLine(`sealane: the file ${lateness}.`);
+  if (isStamped && isBacked) return;
+  let advice = "Add --wait 2h, which records a statement and waits for the log's next time stamp";
+  if (policy !== undefined) advice = "Check the publisher's time-stamp authority";
+  else if (awaitsStamp === undefined) advice = "Choose a period that ends before the last stamped change";
+  io.warnLine(`sealane: no time stamp covers the end of this file, so it will not pass --timestamp-ca. ${advice}.`);
 }
 
 /** Returns the first checkpoint that has this entry and a quorum. */

@@ -12,7 +12,7 @@ import type { ListenAddress } from "../values.js";
 import { type AuthorityFlags, authoritiesOf } from "./authorities.js";
 
 const NEW_ORIGIN =
-  "If a restore has lost published entries, tell your verifiers, and begin a new log with another --origin, --state-dir and place";
+  "If a restore has lost published entries, tell your verifiers, and begin a new log with another --origin, --state-dir and place. With --former-log, it keeps the time stamps of this one";
 const ADVICE: Readonly<Record<string, string>> = {
   fork: `Check --ledger. ${NEW_ORIGIN}`,
   "cut-off": `If this node or backup only lags, try again later. ${NEW_ORIGIN}`,
@@ -23,6 +23,7 @@ export interface PublishFlags extends AuthorityFlags {
   readonly ledger: string;
   readonly stateDir: string;
   readonly origin?: string;
+  readonly formerLog?: string;
   readonly policy?: string;
   readonly serviceCert?: string;
   readonly every?: number;
@@ -40,9 +41,9 @@ export async function publish(io: Io, target: string, flags: PublishFlags): Prom
   for (const name of policy.unsupported ?? [])
     io.warnLine(`sealane: the witness ${name} is not asked, and does not count. Only Ed25519 keys can be checked.`);
   const timestamp = await authoritiesOf(flags);
-  const { serviceCert, ledger, stateDir, origin } = flags;
+  const { serviceCert, ledger, stateDir, origin, formerLog } = flags;
   const serviceCertificate = serviceCert === undefined ? undefined : () => readServicePem(serviceCert);
-  const publisher = await openPublisher({ ledger, to: target, stateDir, origin, serviceCertificate });
+  const publisher = await openPublisher({ ledger, to: target, stateDir, origin, formerLog, serviceCertificate });
   let monitor: PublisherMonitor | undefined;
   try {
     monitor = await openMonitor(io, flags, policy);

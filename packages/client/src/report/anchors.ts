@@ -4,15 +4,15 @@
  */
 import { isOwnViewer } from "@sealane/receipt/audit";
 import { type FileContent, type LogSource, parsePolicy, verify } from "@sealane/verify";
-import { addWitnesses, lastSeqnoOf, readNote, timestampsFor, type WitnessPolicy } from "@sealane/verify/parts";
+import { type ChosenTimestamps, chooseTimestamps } from "@sealane/verify/internal";
+import { addWitnesses, lastSeqnoOf, readNote, type WitnessPolicy } from "@sealane/verify/parts";
 import { errorMessage } from "@sealane/wire";
-import type { CallOptions } from "../call-options.js";
 import { ClientError, malformed } from "../errors.js";
 import { refusal } from "../evidence.js";
 import { ANY, refuseUnknown } from "../known-options.js";
 import type { Trust } from "../past.js";
 import { throwIfAborted } from "../waits.js";
-import { coveringNote } from "./covering-note.js";
+import { coveringNote, untilStamped } from "./covering-note.js";
 import type { ReportOptions } from "./options.js";
 import { Spool } from "./spool.js";
 
@@ -20,15 +20,16 @@ import { Spool } from "./spool.js";
 const WAIT_MS_DEFAULT = 300_000;
 
 /** What `addWitnesses` takes. */
-export interface Anchors {
+export interface Anchors extends ChosenTimestamps {
   readonly log: LogSource;
   readonly note: string;
-  readonly timestamps: Awaited<ReturnType<typeof timestampsFor>>;
 }
 
 export interface Anchoring {
   /** The file must pass it. */
   readonly policy: WitnessPolicy | undefined;
+  /** Set if others publish the log. It says how the end of a report gets a time stamp then. */
+  readonly advice?: string;
   /** @returns undefined if the file is to stay as it is. */
   find(file: () => FileContent): Promise<Anchors | undefined>;
 }
@@ -36,7 +37,7 @@ export interface Anchoring {
 /** @throws {ClientError} `malformed`. */
 export function publishedLog(
   given: Exclude<ReportOptions["checkpoints"], false | undefined>,
-  { signal, timeoutMs: waitMs = WAIT_MS_DEFAULT }: CallOptions,
+  { signal, timeoutMs: waitMs = WAIT_MS_DEFAULT, record }: ReportOptions,
 ): Anchoring {
   refuseUnknown('"checkpoints"', given, { log: ANY, policy: ANY });
   const { log } = given;
@@ -44,30 +45,36 @@ export function publishedLog(
   const policy = given.policy === undefined ? undefined : policyIn(given.policy);
   return {
     policy,
+    advice: "Give `record: true`, which waits for the next time stamp of the log",
     async find(file) {
       const last = await lastSeqnoOf(file());
+      if (record && policy === undefined && !(await untilStamped(last, { log, waitMs, signal })))
+        throw new Error(`the log has got no time stamp within ${waitMs} ms`);
       const found = policy ? await coveringNote(last, { log, policy, waitMs, signal }) : { note: await readNote(log) };
       if ("lack" in found) throw new Error(`no quorum has signed within ${waitMs} ms: ${found.lack}`);
-      const timestamps = await timestampsFor(file(), log, found.note);
-      if (policy === undefined && !isStamped(last, timestamps)) {
-        if (timestamps.length === 0) throw new Error("the log has no time stamp for these entries yet");
-        process.emitWarning("a report has entries without a time stamp. Publish the log first", "Sealane");
-      }
-      return policy === undefined && timestamps.length === 0 ? undefined : { log, note: found.note, timestamps };
+      const chosen = await chooseTimestamps(file(), log, found.note);
+      if (policy === undefined && chosen.timestamps.length === 0)
+        throw new Error("the log has no time stamp for these entries yet");
+      return { log, note: found.note, ...chosen };
     },
   };
 }
 
-/** @param last - The last entry that a file shows, or 0. */
-export function isStamped(last: number, timestamps: Anchors["timestamps"]): boolean {
-  // The second line of a checkpoint is the size of its tree.
-  return last === 0 || timestamps.some(({ checkpoint }) => Number(checkpoint.split("\n")[1]) > last);
+/** Tells the maker of a report what an auditor who demands time stamps will find. */
+export function warnOfLacks(
+  { isStamped, isBacked, lateness }: ChosenTimestamps,
+  advice = "Leave out `record: false`",
+): void {
+  if (lateness !== undefined) process.emitWarning(`a report ${lateness}`, "Sealane");
+  if (isStamped && isBacked) return;
+  const lack = `a report has ${isStamped ? "an end" : "entries"} without a time stamp, so it will not pass --timestamp-ca`;
+  process.emitWarning(`${lack}. ${advice}`, "Sealane");
 }
 
 /** It yields nothing before the verifier has accepted the whole new file. */
 export async function* anchored(
   plain: AsyncIterable<Uint8Array>,
-  { policy, find }: Anchoring,
+  { policy, find, advice: forStamps }: Anchoring,
   trust: Trust,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<Uint8Array, void> {
@@ -93,6 +100,7 @@ export async function* anchored(
     if (error?.code === "no-quorum") explain(error);
     if (error?.code === "not-included") explain(new Error("the log has another history than the ledger"));
     if (error !== undefined) throw refusal("the report with its checkpoint", error);
+    if (found.timestamps.length > 0) warnOfLacks(found, forStamps);
     yield* second.read();
   } finally {
     await Promise.all([first.close(), second.close()]);

@@ -30,7 +30,10 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   /** Nothing signs the title and the issuer. Each has at most 200 characters. */
   readonly title?: string | undefined;
   readonly issuer?: string | undefined;
-  /** Has the ledger record that no change is missing. Default: only with a policy of witnesses. */
+  /**
+   * Has the ledger record that no change is missing. With a published log, it then waits for the
+   * next time stamp. Default: only with a policy of witnesses, or with `checkpoints` of `open`.
+   */
   readonly record?: boolean | undefined;
   /** Adds the roles and credentials of the service's users. A file always names its callers. */
   readonly callers?: boolean | undefined;

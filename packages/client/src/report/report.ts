@@ -32,7 +32,9 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
     throw malformed(`"title" and "issuer" have 1 to ${TEXT_CHARS_MAX} characters`);
   let anchoring = checkpoints === false ? undefined : own;
   if (checkpoints !== undefined && checkpoints !== false) anchoring = publishedLog(checkpoints, options);
-  const { record = anchoring?.policy !== undefined, callers = false, onPage = warnOfLimits } = options;
+  // Time stamps and witnesses cover "complete" only through an entry that says so.
+  const isAnchoredNow = anchoring !== undefined && (anchoring.policy !== undefined || anchoring.advice === undefined);
+  const { record = isAnchoredNow, callers = false, onPage = warnOfLimits } = options;
   if (typeof onPage !== "function") throw malformed('"onPage" must be a function');
   if (!record && anchoring?.policy !== undefined)
     throw malformed('witnesses sign only what the ledger records. Leave out "record"');

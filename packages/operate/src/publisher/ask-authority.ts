@@ -4,7 +4,8 @@
 import { randomBytes } from "node:crypto";
 import querystring from "node:querystring";
 import { WitnessError } from "@sealane/verify";
-import { type LogPlace, listTimestamps, TIMESTAMP_INDEX, TOKEN_BYTES_MAX, timestampName } from "@sealane/verify/parts";
+import { isTimestampDue, keepTimestamps, loggedTimestamps } from "@sealane/verify/internal";
+import { type LogPlace, TOKEN_BYTES_MAX } from "@sealane/verify/parts";
 import { readTimestamp, timestampRequest } from "@sealane/verify/timestamps";
 import { base64, equalBytes, utf8 } from "@sealane/wire";
 import { request } from "../bodies.js";
@@ -18,7 +19,7 @@ const CLOCKS_DIFFER_MS_MAX = 300_000;
 /** `host` stands for the address, which may hold a secret. */
 export type TimestampAnswer = { readonly host: string } & (
   | { readonly type: "stamped"; readonly timeMs: number }
-  /** The log has not grown since this authority has stamped it. */
+  /** The log has not grown since this authority has stamped it, less than an hour ago. */
   | { readonly type: "unchanged" }
   /** `reason` continues a sentence that begins with the authority. */
   | { readonly type: "failed"; readonly reason: string }
@@ -33,23 +34,21 @@ export async function stampAll(
 ): Promise<TimestampAnswer[]> {
   if (authorities.length === 0) return [];
   const text = utf8(note.slice(0, note.indexOf("\n\n") + 1));
-  const names = (await listTimestamps(place)).map(({ name }) => name);
-  const asking = authorities.map(async (authority, index) => {
-    const name = timestampName(size, index + 1);
-    return { name, host: authority.url.host, asked: names.includes(name) ? undefined : await ask(authority, text) };
+  const all = await loggedTimestamps(place);
+  const asking = authorities.map(async (each, index) => {
+    const authority = index + 1;
+    const isDue = isTimestampDue(all, { size, authority, timeMs: Date.now() });
+    return { authority, host: each.url.host, asked: isDue ? await ask(each, text) : undefined };
   });
-  const answers: TimestampAnswer[] = [];
-  for (const { name, host, asked } of await Promise.all(asking)) {
-    if (typeof asked === "object") {
-      // The index comes last, so that it names only whole files.
-      await place.write(`timestamps/${size}.txt`, text);
-      await place.write(`timestamps/${name}`, asked.body);
-      names.push(name);
-      await place.write(TIMESTAMP_INDEX, utf8(`${names.join("\n")}\n`));
-      answers.push({ host, type: "stamped", timeMs: asked.timeMs });
-    } else answers.push(asked === undefined ? { host, type: "unchanged" } : { host, type: "failed", reason: asked });
-  }
-  return answers;
+  const results = await Promise.all(asking);
+  const fresh = results.flatMap(({ authority, asked }) =>
+    typeof asked === "object" ? { size, authority, timeMs: asked.timeMs, text, token: asked.body } : [],
+  );
+  await keepTimestamps(place, all, fresh);
+  return results.map(({ host, asked }) => {
+    if (typeof asked === "object") return { host, type: "stamped", timeMs: asked.timeMs };
+    return asked === undefined ? { host, type: "unchanged" } : { host, type: "failed", reason: asked };
+  });
 }
 
 /** @returns the token. After a failure, it returns a text that gives the reason. */

@@ -1,4 +1,6 @@
 /** The publisher of a transparency log: its ledger, its key, and where the log goes. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import type { FileStore } from "@sealane/ledger/backup";
 import { directoryStore } from "@sealane/ledger/files";
 import { formatKey, type LogProgress, parsePolicy, type WitnessPolicy } from "@sealane/ledger/witness";
@@ -21,6 +23,11 @@ export interface PublisherOptionsWith<Location> {
   readonly stateDir: string;
   /** The log's name for ever, such as `example.com/deeds`. It is needed only the first time. */
   readonly origin?: string | undefined;
+  /**
+   * The log that a restore has ended. This one takes its time stamps for the entries that survived.
+   * Default: the folder `former-log` in the ledger's directory, if it exists.
+   */
+  readonly formerLog?: Location | undefined;
   /** Default: `service.pem` of the node. A backup has no default. */
   readonly serviceCertificate?: CertificateSource | undefined;
 }
@@ -31,7 +38,7 @@ export interface Publisher {
   /**
    * Adds the new entries to the log, signs its checkpoint, and asks the witnesses of the policy.
    * It also asks each time-stamp authority of `timestamp`, if the log has grown since its last
-   * answer. The signal stops it before its next read of the ledger.
+   * answer, or if that is an hour old. The signal stops it before its next read of the ledger.
    * @returns undefined while nothing is committed. A witness or an authority that fails is a part
    * of the result.
    * @throws {WitnessError} `fork` or `cut-off` if the ledger contradicts the log, and `bad-tile`.
@@ -50,12 +57,13 @@ export async function openPublisherWith<Location>(
   openStore: (location: Location) => Promise<FileStore> | FileStore,
   options: PublisherOptionsWith<Location>,
 ): Promise<Publisher> {
-  requireOptions(options, ["ledger", "to", "stateDir"], ["origin", "serviceCertificate"]);
+  requireOptions(options, ["ledger", "to", "stateDir"], ["origin", "formerLog", "serviceCertificate"]);
   const from = await openStore(options.ledger);
   const { ledger, committedSeqno, certificate } = await openSource(from, options.serviceCertificate);
   if (typeof certificate !== "string") await certificate(); // before a key is made
   const store = await openStore(options.to);
   await checkIsPublic(store, { stateDir: directoryStore(options.stateDir), ledger: from });
+  let former = options.formerLog === undefined ? formerLogIn(from) : await openStore(options.formerLog);
   const directory = await StateDirectory.open<LogProgress>(options.stateDir, "log", options.origin);
   const sizes = new Map<string, number>();
   let running: Promise<Round | undefined> | undefined;
@@ -72,18 +80,27 @@ export async function openPublisherWith<Location>(
       const parts = {
         source: { ledger: stoppable(ledger, signal), committedSeqno },
         store,
+        former,
         directory,
         policy,
         authorities,
         sizes,
       };
-      running = withCertificate(certificate, (pem) => publishRound(parts, pem));
+      running = withCertificate(certificate, (pem) => publishRound(parts, pem)).then((done) => {
+        if (done !== undefined) former = undefined;
+        return done;
+      });
       return running.finally(() => {
         running = undefined;
       });
     },
     close: () => (closing ??= Promise.allSettled([running]).then(() => directory.close())),
   };
+}
+
+function formerLogIn({ location }: FileStore): FileStore | undefined {
+  const path = join(location, "former-log");
+  return existsSync(path) ? directoryStore(path) : undefined;
 }
 
 /** Only a node and a backup know which entries are committed. */

@@ -16,6 +16,7 @@ import {
   WitnessError,
   type WitnessPolicy,
 } from "@sealane/ledger/witness";
+import { inheritTimestamps } from "@sealane/verify/internal";
 import { errorMessage, utf8 } from "@sealane/wire";
 import { OperateError } from "../errors.js";
 import type { StateDirectory } from "../state-directory.js";
@@ -27,6 +28,8 @@ import type { Authority } from "./authorities.js";
 export interface RoundParts {
   readonly source: Omit<BackupSource, "snapshots">;
   readonly store: FileStore;
+  /** The log before a restore, until a round has taken its time stamps. */
+  readonly former: FileStore | undefined;
   readonly directory: StateDirectory<LogProgress>;
   readonly policy: WitnessPolicy;
   readonly authorities: readonly Authority[];
@@ -77,6 +80,12 @@ export async function publishRound(parts: RoundParts, serviceCertificate: string
       warnings.push(`the log no longer needs the folder ${folder}, but it cannot be removed: ${errorMessage(error)}`);
     });
   const timestamps = await stampAll(parts.authorities, note, size, place);
+  const { former } = parts;
+  if (former !== undefined)
+    await inheritTimestamps(place, log, logPlace(former)).catch((cause: unknown) => {
+      const what = `the checkpoint is done, but the time stamps of the former log "${former.location}" cannot be used`;
+      throw new OperateError("bad-log", `${what}: ${errorMessage(cause)}`, { cause });
+    });
   const more = { ...(timestamps.length > 0 && { timestamps }), ...(warnings.length > 0 && { warnings }) };
   return { size, root, answers, hasQuorum, isPublished, ...more };
 }

@@ -40,7 +40,6 @@ export async function checkFile(
   }
   if (file === undefined) throw new TypeError("a file without a head has thrown before");
   const finding = await file.end();
-  file.anchors.date(file.lastRows);
   if (file.lastRows.length > 0) await onRows?.(file.lastRows, file.time);
   return { finding, anchors: file.anchors, hasUnverifiedCallers };
 }
@@ -54,6 +53,7 @@ class FileCheck {
   #own: AuditFileCheck | StateCheck | undefined;
   /** Whether the last line was a path. */
   #hasPath = false;
+  #lastPage = "";
 
   constructor(head: AuditFileHead, trust: ProofOptions, anchors: Anchors) {
     this.head = head;
@@ -90,6 +90,7 @@ class FileCheck {
     else {
       this.#own ??= STATE_PAGES.has(format) ? new StateCheck(this.#options) : new AuditFileCheck(this.#options);
       const rows = await this.#own.add(line);
+      this.#lastPage = line;
       const callers = this.#callers;
       return callers === undefined ? rows : rows.map((row) => ({ ...row, user: callers.userOf(row) }));
     }
@@ -101,6 +102,8 @@ class FileCheck {
     const { viewer } = this.head;
     const facts = await this.#own.end();
     this.#paths?.end();
+    this.anchors.date(this.lastRows);
+    this.anchors.dateEnd(this.#lastPage, facts);
     const callers = await this.#callers?.end(facts, "until" in facts ? facts.until : facts.at + 1);
     const more = callers && { callers };
     if ("until" in facts) return { kind: "audit-file", facts: { ...facts, ...more }, viewer };

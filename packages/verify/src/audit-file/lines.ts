@@ -17,12 +17,14 @@ import { WireError } from "@sealane/wire";
 import { isSavedPage, isWrappedViewer, savedAgain, wrappedReport } from "../mishaps.js";
 import { membersIn, PROOF_BYTES_MAX } from "../proof/document.js";
 import { ReceiptError } from "../receipt/errors.js";
-import { type FileTimestamp, fileTimestamps } from "../timestamp/stamps.js";
+import { type FileTimestamp, fileTimestamps, hasFork } from "../timestamp/stamps.js";
 
 export const DATA_START = "<div hidden><plaintext>";
 const DATA_END = "end";
 /** Version 2 may have a checkpoint, callers, a state, a title or an issuer. */
 const VERSION = 2;
+/** Version 3 has a time stamp of entries of which a restore has lost some. */
+const FORK_VERSION = 3;
 /** A page has about 24 MiB at most. An escape of `auditFilePage` counts as one character. */
 const LINE_CHARS_MAX = PROOF_BYTES_MAX;
 /** An escape of `auditFilePage`, an escaped backslash, or an escape that the next piece ends. */
@@ -94,7 +96,14 @@ export function firstLine(
   const stamps = timestamps && fileTimestamps.write(timestamps);
   const needed = (title ?? issuer) === undefined ? version : VERSION;
   return auditFilePage(
-    JSON.stringify({ version: needed, serviceCertificate, title, issuer, checkpoint, timestamps: stamps }),
+    JSON.stringify({
+      version: hasFork(timestamps) ? FORK_VERSION : needed,
+      serviceCertificate,
+      title,
+      issuer,
+      checkpoint,
+      timestamps: stamps,
+    }),
   );
 }
 
@@ -172,10 +181,12 @@ export async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<
   const line = await lines.next();
   if (line.done === true) throw cutOff();
   const { version, serviceCertificate, checkpoint, timestamps, title, issuer, ...others } = membersIn(line.value);
-  if (typeof version === "number" && version > VERSION)
+  if (typeof version === "number" && version > FORK_VERSION)
     throw new ReceiptError("malformed", `the file has version ${version}. Use a newer release of Sealane`);
   const isKnown =
-    (version === VERSION || (version === 1 && (checkpoint ?? title ?? issuer) === undefined)) &&
+    (version === VERSION ||
+      version === FORK_VERSION ||
+      (version === 1 && (checkpoint ?? title ?? issuer) === undefined)) &&
     Object.keys(others).length === 0;
   const hasText =
     typeof serviceCertificate === "string" &&
@@ -183,10 +194,11 @@ export async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<
     isOptionalText(title) &&
     isOptionalText(issuer);
   try {
-    const isWhole = isKnown && hasText && !line.value.includes("<");
+    const stamps = timestamps === undefined ? undefined : fileTimestamps.read(timestamps);
+    const isWhole = isKnown && hasText && hasFork(stamps) === (version === FORK_VERSION) && !line.value.includes("<");
     if (isWhole && timestamps === undefined) return { serviceCertificate, checkpoint, title, issuer };
     if (isWhole && checkpoint !== undefined)
-      return { serviceCertificate, checkpoint, title, issuer, timestamps: fileTimestamps.read(timestamps) };
+      return { serviceCertificate, checkpoint, title, issuer, timestamps: stamps };
   } catch (error) {
     if (!(error instanceof TypeError || error instanceof WireError)) throw error;
   }

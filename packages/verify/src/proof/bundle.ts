@@ -1,7 +1,7 @@
 /** One proof, together with what a client has added to it (docs/spec/proofs.md §10). */
 import { fromHex, hex, WireError } from "@sealane/wire";
-import { type FileTimestamp, fileTimestamps } from "../timestamp/stamps.js";
-import { BUNDLE_FORMAT as FORMAT, membersIn } from "./document.js";
+import { type FileTimestamp, fileTimestamps, hasFork } from "../timestamp/stamps.js";
+import { BUNDLE_FORMAT, BUNDLE_FORMAT_2, membersIn } from "./document.js";
 import { type Field, hashes, invalid, list, objectInOrder, optional, text, textField } from "./fields.js";
 
 /** Nothing signs a bundle, because each member is checked against the pages. */
@@ -41,16 +41,21 @@ export function bundleText({
   ...rest
 }: Omit<Bundle, "salt"> & { readonly salt?: Uint8Array | string | undefined }): string {
   return JSON.stringify(
-    bundle.write({ ...rest, format: FORMAT, salt: typeof given === "string" ? fromHex(given) : given }),
+    bundle.write({ ...rest, format: formatOf(rest), salt: typeof given === "string" ? fromHex(given) : given }),
   );
+}
+
+function formatOf({ timestamps }: Pick<Bundle, "timestamps">): string {
+  return hasFork(timestamps) ? BUNDLE_FORMAT_2 : BUNDLE_FORMAT;
 }
 
 /** @returns undefined for any other file, and for a damaged one. */
 export function bundleIn(file: Uint8Array | string): Bundle | undefined {
   const json = membersIn(file);
   try {
-    if (json.format !== FORMAT) return salted.read(json);
+    if (json.format === undefined) return salted.read(json);
     const read = bundle.read(json);
+    if (read.format !== formatOf(read)) return invalid();
     if (read.timestamps !== undefined && read.checkpoint === undefined) return invalid();
     const pages = read.callers === undefined ? 1 : 2;
     return read.paths?.length === (read.checkpoint === undefined ? undefined : pages) ? read : invalid();

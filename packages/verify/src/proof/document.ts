@@ -42,6 +42,7 @@ const PROOF_FORMAT_3 = "sealane/proof/3";
 const EXPORT_FORMAT_3 = "sealane/export/3";
 const STATE_FORMAT_2 = "sealane/state/2";
 export const BUNDLE_FORMAT = "sealane/bundle/1";
+export const BUNDLE_FORMAT_2 = "sealane/bundle/2";
 /** The longest proof or page. It leaves room for indentation, and for UTF-16. */
 export const PROOF_BYTES_MAX = 64 * 1_048_576;
 /** Version 2 writes a longer value in base64. With escapes, text can get three times as long. */
@@ -226,7 +227,7 @@ export function readPage<P extends Page>(formats: Formats<P>, given: Uint8Array 
   const { format } = json;
   const field = formats.get(format);
   if (field === undefined) {
-    if (format === BUNDLE_FORMAT)
+    if (format === BUNDLE_FORMAT || format === BUNDLE_FORMAT_2)
       throw malformed("it is a damaged bundle, or this function takes only the proof in it");
     if (PAGES.has(format)) throw malformed(`it has the format ${String(format)}`);
     const isLater = typeof format === "string" && /^sealane\/(proof|export|state|bundle)\/[1-9]\d{0,3}$/.test(format);

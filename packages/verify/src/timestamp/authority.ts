@@ -21,6 +21,6 @@ export function timestampAuthority(trusted: Uint8Array | string): TimestampCheck
   return (answer, text) => {
     const token = readTimestamp(answer, text);
     requireChain(token, anchors);
-    return { timeMs: token.timeMs, authority: nameOf(token.signer) };
+    return { timeMs: token.timeMs, accuracyMs: token.timeMs - token.madeAtMs, authority: nameOf(token.signer) };
   };
 }

@@ -1,7 +1,7 @@
 /**
  * The time stamps of a published log, and those that a file carries (docs/spec/witnesses.md §11).
  */
-import { bytes, type Field, hashes, list, objectInOrder, text } from "../proof/fields.js";
+import { bytes, digest, type Field, hashes, list, number, objectInOrder, optional, text } from "../proof/fields.js";
 import { WitnessError } from "../witness/errors.js";
 import { readHash, readNumber } from "../witness/fields.js";
 import type { TreeHead } from "../witness/log-proofs.js";
@@ -20,13 +20,28 @@ export interface FileTimestamp {
   readonly checkpoint: string;
   /** The whole answer of the authority. */
   readonly token: Uint8Array;
-  /** The consistency proof from that checkpoint to the one of the file. */
+  /** The consistency proof from that checkpoint, or else from `shared`, to the one of the file. */
   readonly path: readonly Uint8Array[];
+  /**
+   * A restore has lost some entries of the stamped checkpoint. This is the tree of the others, with
+   * the consistency proof from it to that checkpoint.
+   */
+  readonly shared?: (TreeHead & { readonly path: readonly Uint8Array[] }) | undefined;
 }
 
 export const fileTimestamps: Field<readonly FileTimestamp[]> = list(
-  objectInOrder({ checkpoint: text, token: bytes, path: hashes }),
+  objectInOrder({
+    checkpoint: text,
+    token: bytes,
+    path: hashes,
+    shared: optional(objectInOrder({ size: number, root: digest, path: hashes })),
+  }),
 );
+
+/** Exactly the files with such a time stamp have the newer version of their format. */
+export function hasFork(timestamps: readonly FileTimestamp[] = []): boolean {
+  return timestamps.some(({ shared }) => shared !== undefined);
+}
 
 export interface Listed {
   readonly name: string;

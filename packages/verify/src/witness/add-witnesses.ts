@@ -7,14 +7,11 @@ import { type Evidence, evidenceIn, type FileContent } from "../kinds.js";
 import { bundleText } from "../proof/bundle.js";
 import { membersIn } from "../proof/document.js";
 import { malformed } from "../proof/errors.js";
-import { type FileTimestamp, type Listed, listTimestamps, TOKEN_BYTES_MAX } from "../timestamp/stamps.js";
+import type { FileTimestamp } from "../timestamp/stamps.js";
 import { parseCheckpoint } from "./checkpoint.js";
 import { WitnessError } from "./errors.js";
 import { pathIn, pathText } from "./page-paths.js";
 import { type LogSource, TileReader } from "./tiles.js";
-
-/** A file has at most this many time stamps of each authority. That is one a day for a year. */
-const TIMESTAMPS_MAX = 400;
 
 /**
  * Yields the new text of a proof or an auditor's file, and holds only one page at a time.
@@ -68,48 +65,6 @@ export async function lastSeqnoOf(file: FileContent): Promise<number> {
   return last;
 }
 
-/**
- * Finds each authority's first time stamp for each entry of a file. It verifies none.
- * @throws {WitnessError} `bad-tile`, `malformed`.
- */
-export async function timestampsFor(file: FileContent, log: LogSource, note: string): Promise<FileTimestamp[]> {
-  const checkpoint = parseCheckpoint(note);
-  const listed = (await listTimestamps(log)).filter(({ size }) => size <= checkpoint.size);
-  const authorities = [...new Set(listed.map(({ authority }) => authority))].map((number) => ({
-    all: listed.filter(({ authority }) => authority === number),
-    chosen: new Set<Listed>(),
-  }));
-  if (authorities.length === 0) return [];
-  for await (const seqnos of seqnosOf(file)) {
-    for (const { all, chosen } of authorities) {
-      let at = 0;
-      for (const seqno of seqnos) {
-        while ((all[at]?.size ?? Number.POSITIVE_INFINITY) <= seqno) at++;
-        const first = all[at];
-        if (first !== undefined) chosen.add(first);
-      }
-    }
-  }
-  const tiles = new TileReader(log, checkpoint);
-  const read = async (name: string): Promise<Uint8Array> => {
-    const bytes = await log.read(`timestamps/${name}`, TOKEN_BYTES_MAX + 1);
-    if (bytes === undefined) throw new WitnessError("bad-tile", `the published file timestamps/${name} is missing`);
-    return bytes;
-  };
-  const stamps: FileTimestamp[] = [];
-  for (const { name, size } of authorities.flatMap(({ chosen }) => thinned([...chosen]))) {
-    const text = new TextDecoder().decode(await read(`${size}.txt`));
-    stamps.push({ checkpoint: text, token: await read(name), path: await tiles.consistencyProof(size) });
-  }
-  return stamps;
-}
-
-/** It keeps the newest, which covers all that the others do. */
-function thinned(stamps: Listed[]): Listed[] {
-  const step = Math.ceil(stamps.length / TIMESTAMPS_MAX);
-  return stamps.sort((a, b) => b.size - a.size).filter((_, index) => index % step === 0);
-}
-
 async function* seqnosOf(file: FileContent): AsyncGenerator<readonly number[], void> {
   const evidence = await pagedEvidence(file);
   const pages =
@@ -117,7 +72,7 @@ async function* seqnosOf(file: FileContent): AsyncGenerator<readonly number[], v
   for await (const page of pages) yield seqnosIn(page) ?? [];
 }
 
-async function pagedEvidence(file: FileContent): Promise<Extract<Evidence, { kind: "proof" | "audit-file" }>> {
+export async function pagedEvidence(file: FileContent): Promise<Extract<Evidence, { kind: "proof" | "audit-file" }>> {
   const evidence = await evidenceIn(file);
   if (evidence?.kind === "proof" || evidence?.kind === "audit-file") return evidence;
   throw malformed("it is neither a proof nor an auditor's file");

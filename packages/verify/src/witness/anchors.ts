@@ -1,6 +1,6 @@
 /** What a file has brought along to tie it to a published log. */
 import type { ProvenChange } from "../proof/facts.js";
-import { type Dated, Dating } from "../timestamp/dating.js";
+import { type Dated, Dating, type Links } from "../timestamp/dating.js";
 import type { FileTimestamp } from "../timestamp/stamps.js";
 import type { VerifyOptions } from "../verdict.js";
 import { PagePaths } from "./page-paths.js";
@@ -35,5 +35,9 @@ export class Anchors {
 
   date(changes: readonly ProvenChange[]): void {
     if (this.#dating !== undefined) for (const change of changes) this.#dating.add(change);
+  }
+
+  dateEnd(lastPage: Uint8Array | string, facts: Links): void {
+    this.#dating?.end(lastPage, facts);
   }
 }

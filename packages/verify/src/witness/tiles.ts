@@ -55,6 +55,8 @@ export class TileReader {
   readonly #source: LogSource;
   readonly #tree: TreeHead;
   readonly #tiles = new Map<string, Promise<Uint8Array[]>>();
+  /** The proofs of thousands of time stamps share most of their nodes. */
+  readonly #hashes = new Map<string, Uint8Array>();
 
   constructor(source: LogSource, checkpoint: TreeHead) {
     this.#source = source;
@@ -72,6 +74,11 @@ export class TileReader {
     const climb = consistencyClimb(oldSize, this.#tree.size);
     const { first, path } = await this.#climb(climb);
     return climb.from.start === 0 ? path : [first, ...path];
+  }
+
+  /** The root that the log had at an earlier size. It checks nothing against the newer root. */
+  rootAt(size: number): Promise<Uint8Array> {
+    return this.#hash({ start: 0, end: size });
   }
 
   /** The ledger's leaf with this seqno. @throws {WitnessError} `bad-tile`. */
@@ -108,6 +115,9 @@ export class TileReader {
 
   /** @param range - A node of the tree. One tile has all hashes for each of its complete parts. */
   async #hash(range: LeafRange): Promise<Uint8Array> {
+    const name = `${range.start}-${range.end}`;
+    const known = this.#hashes.get(name);
+    if (known !== undefined) return known;
     const parts: Uint8Array[] = [];
     for (const { start, end } of subtreesOf(range.start, range.end)) {
       let level = 0;
@@ -116,7 +126,9 @@ export class TileReader {
       const tile = await this.#tile(level, Math.floor(first / TILE_WIDTH));
       parts.push(rootOf(logJoin, tile, first % TILE_WIDTH, (first % TILE_WIDTH) + countAt(level, end - start)));
     }
-    return parts.reduceRight((right, left) => logJoin(left, right));
+    const hash = parts.reduceRight((right, left) => logJoin(left, right));
+    this.#hashes.set(name, hash);
+    return hash;
   }
 
   #tile(level: TileLevel, index: number): Promise<Uint8Array[]> {
