@@ -28,7 +28,7 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "The past stays readable": ["history", "copies"],
   "No write has a time in the future": ["times"],
   "A reader that resumes misses nothing": ["readers"],
-  "Changes can be proven": ["proofs", "exports"],
+  "Changes can be proven": ["proofs", "exports", "time stamps"],
   "Kept files stay valid": ["kept files", "witnesses"],
   "Members can open the ledger": ["backup"],
   "The client reports every doubt": "It is about faults during one call. The simulations of the client cause those.",

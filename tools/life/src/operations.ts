@@ -295,7 +295,7 @@ async function writeWhatWillBeLost({ service, look, copy }: Scene, isCopied: boo
   if (isCopied) await copy(service.anyNode());
 }
 
-async function continueWith(service: Service, first: NodeNumber): Promise<void> {
+export async function continueWith(service: Service, first: NodeNumber): Promise<void> {
   service.nodes = [first];
   await service.untilActive(first);
   while (service.nodes.length < NODES) await addNode(service);

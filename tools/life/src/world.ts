@@ -7,6 +7,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import type { BackupPlace } from "@sealane/ledger/backup";
 import type { LogSource } from "@sealane/ledger/witness";
 import type { Verdict } from "@sealane/release-data/programs";
+import type { VerifyOptions } from "@sealane/verify";
 
 /** The release of this checkout. */
 export const TODAY = "today";
@@ -30,6 +31,14 @@ export interface Put {
   readonly user: User;
 }
 
+/** It stamps each published checkpoint. */
+export interface Authority {
+  readonly check: NonNullable<VerifyOptions["timestamps"]>["authority"];
+  readonly accuracyMs: number;
+  /** The times of all its time stamps so far. */
+  readonly timesMs: readonly number[];
+}
+
 export interface World {
   /** The true time of day, in ms since 1970. */
   readonly nowMs: number;
@@ -41,6 +50,7 @@ export interface World {
   readonly backup: BackupPlace;
   /** What an auditor needs to demand the witnesses. */
   readonly witnessed: { readonly policy: string; readonly log: LogSource };
+  readonly authority: Authority;
   /** Only real processes have it. */
   readonly shell?: Shell;
   /** The last lines in the logs of real nodes. */
@@ -124,7 +134,7 @@ export interface World {
    * @throws {Refusal} if the log holds another history.
    */
   publish(): Promise<void>;
-  /** Begins another log, with new witnesses. */
+  /** Begins another log, with new witnesses. It takes the time stamps of the one before. */
   changeLog(): Promise<void>;
 }
 

@@ -22,6 +22,7 @@ import { headersOf, type NodeNumber, Refusal, type Shell, TODAY, type User, type
 import { type Installation, install } from "./installation.js";
 import { API_PORT, Machine, NODE_PORT } from "./machine.js";
 import { idOf, type Member, majorityOf, newMember } from "./members.js";
+import { type RealAuthority, realAuthority } from "./real-authority.js";
 import { WitnessedLog } from "./witnessed-log.js";
 
 const PAUSE_MS = 50;
@@ -33,6 +34,7 @@ export class ProcessWorld implements World {
   readonly suite: CryptoSuite = nativeSuite;
   certificate = "";
   witnessed: WitnessedLog;
+  readonly authority: RealAuthority;
   readonly #dir: string;
   readonly #today: Command;
   readonly #certificateFile: string;
@@ -46,10 +48,11 @@ export class ProcessWorld implements World {
 
   static async open(): Promise<ProcessWorld> {
     const dir = await mkdtemp(join(tmpdir(), "sealane-life-"));
-    return new ProcessWorld(dir, await install(dir, TODAY, 0));
+    return new ProcessWorld(dir, await install(dir, TODAY, 0), await realAuthority(join(dir, "authority")));
   }
 
-  private constructor(dir: string, today: Installation) {
+  private constructor(dir: string, today: Installation, authority: RealAuthority) {
+    this.authority = authority;
     this.#dir = dir;
     this.#installed = today;
     this.#today = today.command;
@@ -148,6 +151,7 @@ export class ProcessWorld implements World {
   }
 
   async close(): Promise<void> {
+    this.authority.stop();
     await Promise.all([this.witnessed.close(), ...this.#machines.map((machine) => machine.stop("killed"))]);
     await rm(this.#dir, { recursive: true, force: true, maxRetries: 5 });
   }
@@ -272,13 +276,14 @@ export class ProcessWorld implements World {
     this.#backup = this.#newPath("backup");
   }
 
-  publish(): Promise<void> {
-    return this.witnessed.publish(this.#backup, this.#certificateFile).catch(refuse);
+  async publish(): Promise<void> {
+    const { url, timesMs } = this.authority;
+    timesMs.push(...(await this.witnessed.publish(this.#backup, this.#certificateFile, url).catch(refuse)));
   }
 
   async changeLog(): Promise<void> {
     await this.witnessed.close();
-    this.witnessed = new WitnessedLog(this.#today, this.#newPath("log"));
+    this.witnessed = new WitnessedLog(this.#today, this.#newPath("log"), this.witnessed);
   }
 
   async #vote(via: NodeNumber, args: readonly string[], voters = majorityOf(this.#members)): Promise<void> {

@@ -16,26 +16,33 @@ export class WitnessedLog {
   readonly #command: Command;
   /** All paths of this log begin so. */
   readonly #path: string;
+  readonly #formerFlags: readonly string[];
   readonly #witnesses: { readonly process: ChildProcess; readonly ended: Promise<unknown> }[] = [];
 
-  constructor(command: Command, path: string) {
+  constructor(command: Command, path: string, former?: WitnessedLog) {
+    this.#formerFlags = former === undefined ? [] : ["--former-log", former.#path];
     this.#command = command;
     this.#path = path;
     this.log = { read: (name) => readFile(`${path}/${name}`).catch(unlessMissing) };
   }
 
-  /** The first run makes the log's key, which the witnesses need. */
-  async publish(backup: string, certificate: string): Promise<void> {
+  /**
+   * The first run makes the log's key, which the witnesses need.
+   * @returns the time of the new time stamp, if there is one.
+   */
+  async publish(backup: string, certificate: string, authorityUrl: string): Promise<number[]> {
     const path = this.#path;
     const publishing = ["checkpoint", "publish", path, "--state-dir", `${path}.publisher`];
     const args = [...publishing, "--ledger", backup, "--service-cert", certificate];
     if (this.policy === "") {
-      const [round] = await this.#command.json(...args, "--origin", "example.com/accounts");
+      const [round] = await this.#command.json(...args, "--origin", "example.com/accounts", ...this.#formerFlags);
       const key = String(fieldsOf(round).key);
       this.policy = policyOf(key, await Promise.all(WITNESSES.map((name) => this.#startWitness(name, key))));
       await writeFile(`${path}.policy`, this.policy);
     }
-    await this.#command.run(...args, "--policy", `${path}.policy`);
+    const [round] = await this.#command.json(...args, "--policy", `${path}.policy`, "--timestamp", authorityUrl);
+    const { timeMs } = fieldsOf(fieldsOf(fieldsOf(round).timestamps)[0]);
+    return typeof timeMs === "number" ? [timeMs] : [];
   }
 
   async close(): Promise<void> {

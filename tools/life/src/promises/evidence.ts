@@ -35,6 +35,17 @@ export async function exportOf(
   throw new Error("the export has no last page");
 }
 
+export function fileOf(certificate: string, lines: readonly string[]): string {
+  const head = `<!doctype html>\n${DATA_START}\n${firstLine(certificate, { version: 2 })}`;
+  return head + lines.map(auditFilePage).join("") + auditFileEnd();
+}
+
+export async function linesOf(pages: AsyncIterable<{ readonly page: string }>): Promise<string[]> {
+  const lines: string[] = [];
+  for await (const { page } of pages) lines.push(page);
+  return lines;
+}
+
 /** What the model says about one key of a change. */
 export function rowOf({ txId, time, caller, values }: Change, key: string): object {
   return { txId, time, caller, key, value: values.get(key) };

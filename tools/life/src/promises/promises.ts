@@ -11,6 +11,7 @@ import type { Check } from "./promise.js";
 import { proofs } from "./proofs.js";
 import { reads } from "./reads.js";
 import { times } from "./times.js";
+import { Timestamps } from "./timestamps.js";
 import { watches } from "./watches.js";
 import { witnesses } from "./witnesses.js";
 
@@ -27,4 +28,5 @@ export const PROMISES: Readonly<Record<string, readonly ((service: Service) => C
   copies: [copies],
   backup: [backup],
   witnesses: [witnesses],
+  "time stamps": [(service) => new Timestamps(service)],
 };

@@ -5,20 +5,12 @@
 import { rejects } from "node:assert";
 import { Proofs, type RecordsClient } from "@sealane/client";
 import { type AuditRow, parsePolicy, verify } from "@sealane/verify";
-import {
-  addWitnesses,
-  auditFileEnd,
-  auditFilePage,
-  CALLERS_LINE,
-  DATA_START,
-  firstLine,
-  readNote,
-} from "@sealane/verify/parts";
+import { addWitnesses, CALLERS_LINE, readNote } from "@sealane/verify/parts";
 import { ROLE } from "../app.js";
 import type { Change, Mark } from "../model.js";
 import { DEED, type Service } from "../service.js";
 import { Refusal } from "../world.js";
-import { provenRow, rowOf, same } from "./evidence.js";
+import { fileOf, linesOf, provenRow, rowOf, same } from "./evidence.js";
 import { anyPeriod } from "./exports.js";
 import { type Check, historyOf } from "./promise.js";
 
@@ -69,7 +61,10 @@ export function witnesses(service: Service): Check {
       },
       {
         about: `the recorded period before ${until.toISOString()}`,
-        file: fileOf(await linesOf(proofs.pages({ since, until, endpoint: ENDPOINT, record: true }))),
+        file: fileOf(
+          world.certificate,
+          await linesOf(proofs.pages({ since, until, endpoint: ENDPOINT, record: true })),
+        ),
         hasOlder: since.getTime() === 0 && all.some(isOld),
         rows: past
           .filter(({ time = -1 }) => time >= since.getTime())
@@ -77,7 +72,7 @@ export function witnesses(service: Service): Check {
       },
       {
         about: `the state at ${at.toISOString()}`,
-        file: fileOf([
+        file: fileOf(world.certificate, [
           CALLERS_LINE,
           ...(await linesOf(proofs.callers({ until, record: true }))),
           ...(await linesOf(proofs.state({ at, endpoint: ENDPOINT }))),
@@ -86,11 +81,6 @@ export function witnesses(service: Service): Check {
         rows: held.filter(({ change }) => !isOld(change)).map(({ change, key }) => rowOf(change, key)),
       },
     ];
-  }
-
-  function fileOf(lines: readonly string[]): string {
-    const head = `<!doctype html>\n${DATA_START}\n${firstLine(world.certificate, { version: 2 })}`;
-    return head + lines.map(auditFilePage).join("") + auditFileEnd();
   }
 
   async function judge({ about, file, hasOlder, rows }: Recorded): Promise<void> {
@@ -121,10 +111,4 @@ export function witnesses(service: Service): Check {
       for (const file of files) await judge(file);
     },
   };
-}
-
-async function linesOf(pages: AsyncIterable<{ readonly page: string }>): Promise<string[]> {
-  const lines: string[] = [];
-  for await (const { page } of pages) lines.push(page);
-  return lines;
 }

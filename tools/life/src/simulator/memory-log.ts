@@ -13,9 +13,12 @@ import {
   signCheckpoint,
   TileReader,
 } from "@sealane/ledger/witness";
+import { inheritTimestamps, isTimestampDue, keepTimestamps, loggedTimestamps } from "@sealane/verify/internal";
+import { parseCheckpoint, readNote } from "@sealane/verify/parts";
 import { seqno, utf8 } from "@sealane/wire";
 import { policyOf } from "../policy.js";
 import { WITNESSES } from "../world.js";
+import type { SimulatedAuthority } from "./simulated-authority.js";
 
 const SEED_BYTES = 32;
 
@@ -26,8 +29,10 @@ export class MemoryLog {
   readonly #signer: NoteSigner;
   readonly #witnesses: readonly { readonly signer: NoteSigner; readonly notes: Map<string, string> }[];
   #progress: LogProgress | undefined;
+  #former: LogPlace | undefined;
 
-  constructor(suite: CryptoSuite) {
+  constructor(suite: CryptoSuite, former?: LogPlace) {
+    this.#former = former;
     this.#suite = suite;
     const files = new Map<string, Uint8Array>();
     this.log = {
@@ -64,5 +69,17 @@ export class MemoryLog {
       return decision.body;
     });
     await this.log.write("checkpoint", utf8(note + lines.join("")));
+  }
+
+  async stamp(authority: SimulatedAuthority, timeMs: number): Promise<void> {
+    const note = await readNote(this.log);
+    const tree = parseCheckpoint(note);
+    const text = utf8(note.slice(0, note.indexOf("\n\n") + 1));
+    const wanted = { size: tree.size, authority: 1, timeMs };
+    const all = await loggedTimestamps(this.log);
+    if (isTimestampDue(all, wanted))
+      await keepTimestamps(this.log, all, [{ ...wanted, text, token: authority.stamp(text, timeMs) }]);
+    if (this.#former !== undefined) await inheritTimestamps(this.log, tree, this.#former);
+    this.#former = undefined;
   }
 }

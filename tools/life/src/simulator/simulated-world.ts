@@ -25,6 +25,7 @@ import {
   type World,
 } from "../world.js";
 import { MemoryLog } from "./memory-log.js";
+import { SimulatedAuthority } from "./simulated-authority.js";
 import { ask, simulatedClient } from "./simulated-client.js";
 
 /** The releases whose formats are older than today's. */
@@ -46,6 +47,7 @@ export class SimulatedWorld implements World {
   certificate = "";
   backup: BackupPlace = memoryPlace();
   witnessed: MemoryLog;
+  readonly authority = new SimulatedAuthority();
   readonly cutPowerInCheckpoint: World["cutPowerInCheckpoint"];
   readonly #cluster: Cluster;
   readonly #nodes: SimulatedNode[] = [];
@@ -91,8 +93,12 @@ export class SimulatedWorld implements World {
   }
 
   async age(): Promise<void> {
-    this.#skippedMs += STEP_MS;
-    this.#cluster.skip(STEP_MS);
+    this.skip(STEP_MS);
+  }
+
+  skip(durationMs: number): void {
+    this.#skippedMs += durationMs;
+    this.#cluster.skip(durationMs);
     this.#cluster.run(CLOCKS_COMPARED_MS);
   }
 
@@ -228,10 +234,11 @@ export class SimulatedWorld implements World {
       const contradicts = cause instanceof WitnessError && (cause.code === "fork" || cause.code === "cut-off");
       throw contradicts ? new Refusal(cause.message, { cause }) : cause;
     });
+    await this.witnessed.stamp(this.authority, Math.ceil(this.nowMs));
   }
 
   async changeLog(): Promise<void> {
-    this.witnessed = new MemoryLog(this.suite);
+    this.witnessed = new MemoryLog(this.suite, this.witnessed.log);
   }
 
   #cutPower(node: SimulatedNode, steps: number): boolean {
