@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { durationText } from "../describe/timestamps.js";
+import { durationText, withTimestamps } from "../describe/timestamps.js";
 import { Choice } from "./choice.js";
 import { lengthOf, Timeline } from "./timeline.js";
 
@@ -53,6 +53,20 @@ test.each([
       { size: 10, timeMs: 9 * HOUR },
     ]).endOf(ended, ended.statement, 5).delayMs;
   expect([delayWith({}), delayWith(flaw)]).toEqual([1_000, 8 * HOUR]);
+});
+
+test("a long pause takes the word time-stamped out of a headline, and fails if the reader says so", () => {
+  const end = new Timeline(all.toSpliced(5_000, 99)).endOf(span, span.statement, 0);
+  const own = { title: "complete", isWhole: true, fields: [], parts: [] };
+  const judged = (hours: number, pauseMsMax?: number) => {
+    const { title, isWhole } = withTimestamps(own, { end, skipped: [], delayMsMax: hours * HOUR, pauseMsMax });
+    return [title, isWhole];
+  };
+  expect([judged(100), judged(99), judged(100, 99 * HOUR)]).toEqual([
+    ["complete, time-stamped up to 1 second later", true],
+    [expect.stringContaining("with time stamps up to 1 second later, but none in the 4 days 4 hours before"), true],
+    ["complete, but its time stamps pause for 4 days 4 hours", false],
+  ]);
 });
 
 test("a delay is rounded up by less than a minute", () => {

@@ -12,9 +12,11 @@ export class Anchors {
   readonly checkpoint: string | undefined;
   readonly hasTimestamps: boolean;
   readonly paths: PagePaths | undefined;
-  readonly #dating: Dating | undefined;
+  /** It runs after the first page. A damaged file would else be called one without time stamps. */
+  readonly #begin: () => Dating | undefined;
+  #dating: Dating | undefined;
 
-  /** @throws {WitnessError}, {ReceiptError} `cannot-check`. */
+  /** @throws {WitnessError} */
   constructor(
     file: { readonly checkpoint?: string | undefined; readonly timestamps?: readonly FileTimestamp[] | undefined },
     { witnesses, timestamps }: AnchorDemands,
@@ -25,7 +27,7 @@ export class Anchors {
     const restsOnNote = witnesses !== undefined && witnesses.log === undefined;
     this.paths =
       file.checkpoint === undefined ? undefined : new PagePaths(file.checkpoint, this.hasTimestamps && !restsOnNote);
-    this.#dating = timestamps && new Dating(file, timestamps);
+    this.#begin = () => timestamps && new Dating(file, timestamps);
   }
 
   /** Undefined unless the reader has demanded time stamps. It holds once all paths are checked. */
@@ -33,11 +35,14 @@ export class Anchors {
     return this.#dating?.dated;
   }
 
+  /** @throws {WitnessError}, {ReceiptError} `cannot-check`. */
   date(changes: readonly ProvenChange[]): void {
+    this.#dating ??= this.#begin();
     if (this.#dating !== undefined) for (const change of changes) this.#dating.add(change);
   }
 
   dateEnd(lastPage: Uint8Array | string, facts: Links): void {
+    this.#dating ??= this.#begin();
     this.#dating?.end(lastPage, facts);
   }
 }
