@@ -168,6 +168,7 @@ class Office {
     await this.stamp();
     for (const node of service.nodes) await world.stop(node, "killed");
     await continueWith(service, await world.restore(last));
+    for (const node of service.nodes) await service.untilWhole(node);
     world.changeBackup();
   }
 }

@@ -30,7 +30,7 @@ export class Choice<P extends Point> {
     this.#last = seqno;
   }
 
-  /** @param slackMs - A shorter delay may grow to this, and a pause by this. No longer delay grows. */
+  /** @param slackMs - A shorter delay may grow to this, and a pause by this. */
   chosen(span: Span, slackMs: number): Set<P> {
     const chosen = this.#forChanges(slackMs);
     const backing = span.statement ?? span.next;

@@ -1,4 +1,4 @@
-/** A time-stamp authority in virtual time. Its token is the time and the text, with no signature. */
+/** A time-stamp authority in virtual time. Its token is only the time and the text. */
 import { ok } from "node:assert";
 import { fromUtf8, utf8 } from "@sealane/wire";
 import type { Authority } from "../world.js";
