@@ -391,7 +391,9 @@ test("a folder's report has its time stamps, and a client without `report` gets 
     const url = await serveConsole(
       Object.assign(await open(at("ledger"), { checkpoints: { timestamp: authority.url } }), lacks),
     );
-    await writeFile(at(name), (await askConsole(url, "audit", { map: "records" })).answer?.content ?? "");
+    const { answer } = await askConsole(url, "audit", { map: "records" });
+    expect(JSON.stringify(answer?.parts).includes("has time stamps")).toBe(flags.length > 0);
+    await writeFile(at(name), answer?.content ?? "");
     return (await ok("verify", at(name), "--service-cert", at("ledger/service.pem"), ...flags)).join("\n");
   }
   const [stamped, plain] = await Promise.all([

@@ -7,6 +7,7 @@ import { chooseTimestamps, isTimestampDue, keepTimestamps, loggedTimestamps } fr
 import { addWitnesses, listTimestamps, readNote } from "@sealane/verify/parts";
 import { timestampAuthority } from "@sealane/verify/timestamps";
 import { expect, test } from "vitest";
+import { decide } from "../../receipt/src/page/audit/decide.js";
 import { startAuthority } from "./authority.js";
 import { newFolder, opened, warnings } from "./support.js";
 
@@ -68,6 +69,9 @@ test("a log with only the first index gets its times, and a full file keeps ever
   for (const key of "abcdef") await ledger.put(key, 1).then(() => ledger.proof(key));
   const file = await text(await ledger.report());
   await ledger.close();
+  expect((await decide(file, { carried: ledger.serviceCertificate })).summary).toContain(
+    "cannot check the file's time stamps",
+  );
   const note = await readNote(log);
   const { timestamps, lateness } = await chooseTimestamps(
     file,

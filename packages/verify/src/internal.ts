@@ -1,7 +1,7 @@
 /** Entry point `@sealane/verify/internal`: what only sibling packages need. It may change. */
 
 export { describeFinding } from "./describe/describe.js";
-export { timestampProblems } from "./describe/timestamps.js";
+export { TIMESTAMPS_UNCHECKED, timestampProblems } from "./describe/timestamps.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";
 export { doubtOf, readingOf, type ShownChange } from "./keys/reading.js";
 export { type KeyPart, typedBytes } from "./keys/typed-key.js";

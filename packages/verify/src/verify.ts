@@ -3,6 +3,7 @@ import { fieldsOf } from "@sealane/wire";
 import { requireAsked } from "./asked.js";
 import { checkFile } from "./audit-file/file-check.js";
 import { describeFinding } from "./describe/describe.js";
+import { TIMESTAMPS_UNCHECKED } from "./describe/timestamps.js";
 import { iso, limit } from "./describe/words.js";
 import { type Evidence, type FileContent, type Finding, identifyChunks, identifyOriginal, type Kind } from "./kinds.js";
 import { type Level, reaches, sidePartsOf } from "./level.js";
@@ -38,9 +39,6 @@ const CALLERS_UNCHECKED = limit(
   "The program that wrote to the ledger has named callers. Nothing has checked those names.",
 );
 const VIEWER_UNCHECKED = limit("The page in this file was not checked, so a browser may show anything.");
-const TIMESTAMPS_UNCHECKED = limit(
-  "The file has time stamps. They count only if `sealane verify` gets the authority's certificate from you.",
-);
 const WITNESSES_UNCHECKED = limit("The file has signatures of witnesses. They count only with a policy of your own.");
 
 /**

@@ -4,6 +4,7 @@ import type { VerifiedProof } from "@sealane/client/proofs";
 import { nativeSuite } from "@sealane/crypto/native";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport, isOwnViewer } from "@sealane/receipt/audit";
+import { TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
 import type { ExportFacts } from "@sealane/verify/parts";
 import { base64, equalBytes, safeText, utf8 } from "@sealane/wire";
 import { callerParts, userShell } from "@sealane/wire/internal";
@@ -76,7 +77,10 @@ export async function auditFile(link: Link, question: Question): Promise<views.E
   if (facts === undefined || facts.map !== map || !equalBytes(facts.prefix, utf8(prefix ?? "")))
     throw new ConsoleError("wrong-answer", OTHER_QUESTION);
   const fileName = `audit-${new Date(facts.until).toISOString().slice(0, 10)}.html`;
-  return { ...describeExport(facts, { now: Date.now() }), fileName, content };
+  const description = describeExport(facts, { now: Date.now() });
+  // In a key or a value, these quotes would be escaped.
+  const unchecked = content.includes('"timestamps":[{"') ? [TIMESTAMPS_UNCHECKED] : [];
+  return { ...description, parts: [...unchecked, ...description.parts], fileName, content };
 }
 
 async function* report(

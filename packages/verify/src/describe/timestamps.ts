@@ -12,6 +12,9 @@ const WORTH = limit(
   "A time stamp shows only that an entry existed by its time. The owner can have had two histories stamped, or have dropped " +
     "changes between two time stamps. Nothing has checked whether the authority's certificate was revoked.",
 );
+export const TIMESTAMPS_UNCHECKED = limit(
+  "The file has time stamps. They count only if `sealane verify` gets the authority's certificate from you.",
+);
 const WRITE_ALONE = limit("The time stamp does not show that the key had no later change.");
 const OLD_COPY = "An old copy of the ledger, which lacks later changes, gives such a file too.";
 

@@ -9,6 +9,7 @@ import {
   type Verdict,
   verify,
 } from "@sealane/verify";
+import { TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
 import { isOtherSigner, quoted, visibleText } from "@sealane/verify/parts";
 import { type Headline, headlineOf } from "../../headline.js";
 import { reasonOf, sentenceOf, witnessesOf } from "../../reader.js";
@@ -124,12 +125,15 @@ function accepted(
     hasOwnCertificate,
     hasCheckpoint,
   });
+  // The details are folded, so this stands beside the headline too.
+  const hasTimestamps = parts.some(({ text }) => text === TIMESTAMPS_UNCHECKED.text);
+  const summary = advice.summary + (hasTimestamps ? " This page cannot check the file's time stamps." : "");
   const witnesses = (verdict.witnessed?.cosignatures ?? []).map(
     ({ witness, time }) => `The witness ${quoted(witness)} signed at ${momentText(1_000 * time)} (UTC).`,
   );
   const about = { serviceId: facts.serviceId, subject, period: periodOf(verdict), witnesses };
   const words = hasOwnCertificate ? {} : withoutCertificate(verdict, headline);
-  return { ...headline, ...words, ...advice, ...about, result, level, fields, parts, signer, table };
+  return { ...headline, ...words, ...advice, ...about, summary, result, level, fields, parts, signer, table };
 }
 
 /** Good news must wait for the reader's certificate. Bad news is in the title at once. */
