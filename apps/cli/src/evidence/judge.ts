@@ -1,6 +1,7 @@
 /** Turns the flags of a command into demands on a file. Every command that verifies calls this. */
 import { isOwnViewer } from "@sealane/receipt/audit";
-import type { Kind, Level, VerifyOptions } from "@sealane/verify";
+import { type Kind, type Level, ReceiptError, type VerifyOptions } from "@sealane/verify";
+import { refusedFor } from "@sealane/verify/internal";
 import { KIND_NAMES } from "@sealane/verify/parts";
 import { CliError, usageError } from "../cli-error.js";
 import { readClaims, readInput } from "../inputs.js";
@@ -51,6 +52,11 @@ export async function judgeFile<K extends Kind = Kind>(
 ): Promise<Checked<K>> {
   // The verifier refuses a file of another kind, and says which it is.
   if (kinds?.some((kind) => kind === file.kind) ?? true) requireFitting(file, flags);
+  if (file.kind === undefined && (flags.serviceCert ?? flags.policy) === undefined) {
+    const why = "this is not a receipt, a proof, an auditor's file or a checkpoint";
+    const verdict = refusedFor(undefined, new ReceiptError("malformed", why));
+    throw new Refusal(`the file is not valid: ${why} (malformed)`, verdict);
+  }
   const { file: record, policy, checkpoints, maxAge, level, question: asked } = flags;
   const witnesses = policy === undefined ? undefined : await witnessesOf({ policy, maxAge }, checkpoints);
   const claims = await readClaims(flags.claims);

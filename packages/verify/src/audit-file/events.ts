@@ -166,9 +166,8 @@ function scopeIn(line: string): (Scope & { readonly isVersion2: boolean }) | und
   const { format, log, table, tag, stateOf, ...others } = membersIn(line);
   if (!isEventsFormat(format) || typeof log !== "string") return undefined;
   if (!LOG_NAME.test(log)) throw falseFile("no audit log can have the name that it gives");
-  if (format === EVENTS_FORMAT) return { log, isVersion2: false };
-  const scope = { log, isVersion2: true };
-  if (Object.keys(others).length === 0) {
+  const scope = { log, isVersion2: format === EVENTS_FORMAT_2 };
+  if (Object.keys(others).length === 0 && (scope.isVersion2 || table === undefined)) {
     if (table === undefined && tag === undefined && stateOf === undefined) return scope;
     if (typeof table === "string" && stateOf === undefined && (tag === undefined || typeof tag === "string"))
       return { ...scope, table, tag };

@@ -79,7 +79,8 @@ class FileCheck {
       this.#hasPath = true;
       return [];
     }
-    const { format } = this.#own === undefined ? membersIn(line) : {};
+    const { format, ...others } = this.#own === undefined ? membersIn(line) : {};
+    if (format === CALLERS_FORMAT && Object.keys(others).length > 0) throw malformed("a line has an unknown member");
     const isPage = format !== CALLERS_FORMAT && !isEventsFormat(format);
     if (this.#paths !== undefined && this.#hasPath !== isPage) throw malformed("a page has no path");
     this.#hasPath = false;

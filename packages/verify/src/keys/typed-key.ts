@@ -63,7 +63,7 @@ function prefixBytes(text: string, codec: KeyCodec): Uint8Array {
     if (/^\s*[[{]/.test(text)) throw noKey();
   }
   if (codec === null || typeof codec === "string") return keyBytes(text, codec);
-  if (!/^\s*\[/.test(text)) return joined([prefixBytes(text, codec[0] ?? null)]).subarray(0, -2);
+  if (codec[0] !== undefined && !/^\s*\[/.test(text)) return joined([prefixBytes(text, codec[0])]).subarray(0, -2);
   return encoded(text, codec.slice(0, normalItems(text).length));
 }
 
