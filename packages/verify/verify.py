@@ -52,6 +52,16 @@ issuedAt viewer keyCodecs decoded"""
 ROW_NAMES = "time txId caller user key value decoded number state event"
 OTHER_KEY = "another key has signed it. If the service has changed its key, add --with"
 USERS_MAP = "public:sealane.gov.users"
+# An auditor's file begins with the page that a browser runs. These are the SHA-256 of the true ones.
+VIEWERS = [
+    "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
+    "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
+    "be70cf691363d12220109e6cf4cbb70b4576aaf1f7bfae82ec155138855684d3",  # this release
+]
+OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
+                "not open it in a browser. If a later release has written the file, check it with that release")
+# This is the white space of JavaScript. Python's own has other characters.
+BLANKS = " \t\n\v\f\r\xa0\u1680\u2028\u2029\u202f\u205f\u3000\ufeff" + "".join(map(chr, range(0x2000, 0x200b)))
 
 
 class Refused(Exception):
@@ -93,12 +103,16 @@ def from_base64(text, size=None):
 
 
 def from_hex(text):
-    need(re.fullmatch("[0-9a-fA-F]{64}", text), "a digest in hex is malformed")
+    need(re.fullmatch("[0-9a-f]{64}", text), "a digest in hex is malformed")
     return bytes.fromhex(text)
 
 
 def iso(ms):
     return (EPOCH + timedelta(milliseconds=ms)).isoformat(timespec="milliseconds")[:-6] + "Z"
+
+
+def now_ms():
+    return (datetime.now(timezone.utc) - EPOCH) // timedelta(milliseconds=1)
 
 
 def encoding_of(start):
@@ -112,7 +126,7 @@ def unwrap(data):
     """Returns a receipt in COSE as bytes, also if it was saved in base64, and any other file as text."""
     if data[:1] == b"\xd2":
         return data
-    given = re.sub(r"(?<![ \t])[ \t]*(\r\n?|\n)", "\n", data.decode(encoding_of(data))).strip()
+    given = re.sub(r"(?<![ \t])[ \t]*(\r\n?|\n)", "\n", data.decode(encoding_of(data))).strip(BLANKS)
     is_cose = re.fullmatch(r"0[g-v][A-Za-z0-9+/=\s]+", given)
     return from_base64("".join(given.split())) if is_cose else given + "\n"
 
@@ -161,7 +175,7 @@ def time(value):
 
 def tx_id(value):
     found = re.fullmatch(r"(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)", value)
-    need(found, "a transaction id is malformed")
+    need(found and int(found[1]) < 2**31, "a transaction id is malformed")
     return Record(view=number(int(found[1])), seqno=number(int(found[2])), text=value)
 
 
@@ -429,6 +443,8 @@ def read_cose(data):
     header, proofs = parse_cbor(protected), unprotected[396]
     need(tag == 18 and payload is None and set(unprotected) == {396}, "a receipt is malformed")
     need(set(header) == {1, 4, 395, 15, "ccf.v1"} and header[395] == 2, "a receipt has another header")
+    need(set(header[15]) == {1, 2, 6} and set(header["ccf.v1"]) == {"txid"}, "a receipt has another header")
+    need(-2 in proofs or len(proofs[-1]) == 1, "a receipt has a proof too many")
     need(proofs and set(proofs) <= {-1, -2} and all(proofs.values()), "a receipt has no proof")
     need(header[1] == {64: -7, 96: -35}[len(signature)], "a receipt names another algorithm")
     receipt = Record(signer=header[4].decode(), rootTxId=tx_id(header["ccf.v1"]["txid"]), txId=None,
@@ -436,7 +452,7 @@ def read_cose(data):
     roots = set()
     for proof in map(parse_cbor, proofs.get(-1, [])):
         write_set, evidence, claims = proof[1]
-        need(set(proof) == {1, 2} and len(write_set) == len(claims) == 32, "a leaf is malformed")
+        need(set(proof) == {1, 2} and len(write_set) == len(claims) == 32 and proof[2], "a leaf is malformed")
         receipt.leaf, receipt.txId = sha(write_set, sha(evidence.encode()), claims), named_in(evidence)
         roots.add(fold(receipt.leaf, proof[2]))
     for proof in map(parse_cbor, proofs.get(-2, [])):
@@ -459,7 +475,7 @@ def check_cose(receipt, key):
 
 
 def named_in(evidence):
-    found = re.fullmatch(r"ce:([0-9]+\.[0-9]+):.*", evidence)
+    found = re.fullmatch(r"ce:([0-9]+\.[0-9]+):[0-9a-f]{64}", evidence)
     need(found, "the commit evidence is malformed")
     return tx_id(found[1])
 
@@ -474,26 +490,34 @@ def has_issued(key, certificate):
     return is_signed(key, certificate.signature, certificate.tbs_certificate_bytes, algorithm)
 
 
+RECEIPT = {
+    "signature": from_base64, "proof": [{"left?": from_hex, "right?": from_hex}], "node_id": text, "cert": text,
+    "leaf_components?": {"write_set_digest": from_hex, "commit_evidence": text, "claims_digest?": from_hex},
+    "leaf?": from_hex, "service_endorsements?": [text], "is_signature_transaction?": json.dumps,
+}
+
+
 def check_json_receipt(given, trust):
     """Returns the receipt's facts with its standing (L 9.1, 9.3)."""
-    parts = given.get("leaf_components")
-    need((parts is None) != (given.get("leaf") is None), "a receipt needs a leaf or its parts")
-    if parts is None:
-        leaf, named = from_hex(given["leaf"]), None
-    else:
-        evidence, claims = parts["commit_evidence"], parts.get("claims_digest")
-        claims = b"" if claims is None else from_hex(claims)
-        leaf = sha(from_hex(parts["write_set_digest"]), sha(evidence.encode()), claims)
-        named = named_in(evidence)
-    need(all(set(step) in ({"left"}, {"right"}) for step in given["proof"]), "a path is malformed")
-    root = fold(leaf, [("left" in step, from_hex(*step.values())) for step in given["proof"]])
-    pems = [given["cert"], *(given.get("service_endorsements") or [])]
+    given = read(given, RECEIPT)
+    parts, leaf, named = given.leaf_components, given.leaf, None
+    need((parts is None) != (leaf is None), "a receipt needs a leaf or its parts")
+    need(given.is_signature_transaction in (None, json.dumps(not given.proof)), "a flag contradicts the path")
+    if parts is not None:
+        need(given.proof, "a path has no steps")
+        leaf = sha(parts.write_set_digest, sha(parts.commit_evidence.encode()), parts.claims_digest or b"")
+        named = named_in(parts.commit_evidence)
+    need(all((step.left is None) != (step.right is None) for step in given.proof), "a path is malformed")
+    root = fold(leaf, [(step.right is None, step.left or step.right) for step in given.proof])
+    pems = [given.cert, *(given.service_endorsements or [])]
+    form = r"-----BEGIN CERTIFICATE-----(\r?\n)(\S{64}\1)*\S{1,64}\1-----END CERTIFICATE-----\1?\0?"
+    need(all(re.fullmatch(form, pem) for pem in pems), "a certificate is not valid PEM")
     certificates = [x509.load_pem_x509_certificate(pem.encode()) for pem in pems]
     keys = [key_of(each) for each in certificates]
     as_digest = utils.Prehashed(hashes.SHA256())
-    is_right = is_signed(keys[0], from_base64(given["signature"]), root, as_digest)
+    is_right = is_signed(keys[0], given.signature, root, as_digest)
     need(is_right, "the signature of the receipt is wrong")
-    need(given["node_id"] == id_of(keys[0]), "the receipt names another node")
+    need(given.node_id == id_of(keys[0]), "the receipt names another node")
     roles = [is_authority(each) for each in certificates]
     need(not roles[0] and all(roles[1:]), "a certificate was issued for another purpose")
 
@@ -528,6 +552,7 @@ class Trust:
         shape = {"format": text, "service": text, "former": [identity], "signature": from_base64}
         found = read(given, shape)
         need(found.format == "sealane/identities/1", "the file of --with is not a chain of identities")
+        need(all(each.endedBy in ("recovery", "new-key") for each in found.former), "an identity has an unknown end")
         lines = [f"{each.id} {each.last.text} {each.endedBy}" for each in found.former]
         signed = "\n".join([found.format, found.service, *lines, ""]).encode()
         check_signature(self.current_key(found.service), found.signature, signed, "the chain of identities")
@@ -545,8 +570,6 @@ class Trust:
         if is_endorsed and len(signers) == 1:
             return "current"
         if is_confirmed:
-            is_known = self.former is None or {each.id for each in self.former}.issuperset(signers)
-            need(is_known, "a key that the service never had has signed it")
             return "confirmed"
         oldest = next((each for each in self.former or [] if each.id in signers), None)
         need(oldest or is_endorsed, OTHER_KEY)
@@ -559,7 +582,7 @@ class Trust:
 def check_receipt(given, trust):
     """Checks a receipt in JSON or in COSE, or a consistency receipt."""
     if isinstance(given, str):
-        return check_json_receipt(parse_json(given), trust)
+        return check_json_receipt(parse_json(given, unique_members), trust)
     receipt = read_cose(given)
     key = next((key for key in trust.known_keys() if id_of(key) == receipt.signer), None)
     if key is not None:
@@ -589,7 +612,10 @@ def read_policy(given):
     """A group is the number of members that it needs, and their names (W 7)."""
     policy = Record(logs=[], witnesses={}, unsupported=[], groups={}, quorum=None)
     members = []
-    for kind, *words in (line.split() for line in given.split("\n") if line.strip()[:1] not in ("", "#")):
+    lines = [line.strip(BLANKS) for line in given.split("\n")]
+    for kind, *words in (re.split("[ \t]+", line) for line in lines if line[:1] not in ("", "#")):
+        if (kind, len(words)) == ("log", 2) or (kind, len(words)) == ("witness", 3) and not is_unsupported_key(words[1]):
+            need(re.fullmatch("https?://[^/@?#]+(/[^?#]*)?", words[-1]), "an address is malformed")
         names = {*policy.witnesses, *policy.unsupported, *policy.groups}
         if kind == "log" and len(words) in (1, 2):
             if not is_unsupported_key(words[0]):
@@ -600,6 +626,7 @@ def read_policy(given):
             else:
                 policy.witnesses[words[0]] = read_note_key(words[1], 4)
         elif kind == "group" and words[0] not in {*names, "none"} and names.issuperset(words[2:]):
+            need(re.fullmatch("all|any|[1-9][0-9]*", words[1]), "the number of a group is malformed")
             count = int({"all": len(words[2:]), "any": 1}.get(words[1], words[1]))
             need(1 <= count <= len(words[2:]), "a group needs an impossible number of members")
             policy.groups[words[0]] = (count, words[2:])
@@ -621,12 +648,15 @@ class Checkpoint:
         body, _, lines = note.rpartition("\n\n")
         need(note.endswith("\n") and not re.search("[\0-\t\v-\x1f]", note), "a checkpoint is malformed")
         self.text = body + "\n"
+        need(all(body.split("\n")), "a checkpoint has an empty line")
         self.origin, size, root = body.split("\n")[:3]
         need(re.fullmatch("0|[1-9][0-9]*", size), "the size of a checkpoint is malformed")
         self.size, self.root = number(int(size)), digest(root)
         self.signatures, self.may_end_early = [], False
-        for dash, name, encoded in (line.split(" ") for line in lines[:-1].split("\n")):
+        for dash, name, encoded in (line.split(" ") for line in dict.fromkeys(lines[:-1].split("\n"))):
             need(dash == "\u2014" and len(self.signatures) < 100, "a checkpoint is malformed")
+            is_signature = re.fullmatch(f"[^+\x7f-\x9f{BLANKS}]+", name) and len(from_base64(encoded)) > 4
+            need(is_signature, "a line at the end of a checkpoint is not a signature")
             self.signatures.append((name, from_base64(encoded)))
 
     def is_signed_by(self, key, is_witness):
@@ -1106,10 +1136,10 @@ def prefix_bytes(given, codec):
         wholes = [given + end for end in ('"', "]", '"]', "0]", "}", '"}', "0}")]
         if any(stands_for(each, codec, "key", each.encode()) for each in wholes):
             return given.encode()
-        need(not re.match(r"\s*[\[{]", given), "no longer key begins so")
+        need(not given.lstrip(BLANKS).startswith(("[", "{")), "no longer key begins so")
     if not isinstance(codec, list):
         return key_bytes(given, codec)
-    if not re.match(r"\s*\[", given):
+    if not given.lstrip(BLANKS).startswith("["):
         return joined([prefix_bytes(given, codec[0])])[:-2]
     return encoded(typed_json(given), codec[:len(typed_json(given))])
 
@@ -1132,7 +1162,7 @@ def typed_text(data, codec, part):
 
 def looks_like_text(data, codec):
     if isinstance(codec, list):
-        return any(map(looks_like_text, attempt(parts_of, data) or [data], codec))
+        return bool(data) and any(map(looks_like_text, attempt(parts_of, data) or [data], codec))
     return codec is None and decoded(data, None)["type"] == "text"
 
 
@@ -1241,6 +1271,7 @@ def open_checkpoint(note, policy, timestamps=None):
 def check_bundle(given, trust, policy):
     """Checks a proof, alone or with its salt, its caller and its checkpoint (P 10)."""
     def page(value):
+        need(value is not None, "a member is null")
         return value
 
     shape = {"format?": text, "proof": page, "salt?": from_hex, "callers?": page, "checkpoint?": text, "paths?": [page],
@@ -1251,7 +1282,7 @@ def check_bundle(given, trust, policy):
     need(is_older_form or bundle.format == known, "the file has an unknown format")
     checkpoint, is_witnessed = open_checkpoint(bundle.checkpoint, policy, bundle.timestamps)
     count = 1 if bundle.callers is None else 2
-    need(len(bundle.paths or []) == (count if checkpoint else 0), "the paths do not fit the checkpoint")
+    need(len(bundle.paths) == count if checkpoint else bundle.paths is None, "the paths do not fit the checkpoint")
     paths = bundle.paths or [None, None]
     facts = check_proof(bundle.proof, trust, checkpoint, paths[0])
     facts.level, facts.has_checkpoint, row = level_of(facts, is_witnessed), bool(checkpoint), facts.row
@@ -1285,6 +1316,7 @@ class AuditFile:
         newest = 3 if has_fork(self.head.timestamps) else 2
         need(self.head.version in ((1, 2) if is_plain else (newest,)), "the version is unknown")
         self.checkpoint = None
+        need(self.viewer in VIEWERS, OTHER_VIEWER)
         self.ahead = self.value()
 
     def line(self):
@@ -1292,16 +1324,16 @@ class AuditFile:
             line = self.stream.readline(LINE_CHARS_MAX)
             need(line, "the file is cut off")
             need(len(line) < LINE_CHARS_MAX, "a line is too long")
-            if line.strip():
-                return line.rstrip()
+            if line.strip(BLANKS):
+                return line.rstrip(BLANKS)
 
     def value(self):
         """Returns the JSON of the next line, or None at the end."""
         line = self.line()
         need("<" not in line, "the data contains HTML")
-        if line != "end":
+        if line.lstrip(BLANKS) != "end":
             return dict(parse_json(line).items())
-        need(not any(rest.strip() for rest in iter(lambda: self.stream.read(65536), "")), "text follows the end")
+        need(not any(rest.strip(BLANKS) for rest in iter(lambda: self.stream.read(65536), "")), "text follows the end")
         return None
 
     def take(self):
@@ -1338,7 +1370,7 @@ def check_audit_file(stream, trust, policy, on_row):
 def check_changes(file, trust, is_witnessed, on_row, has_callers):
     records = {}
     if has_callers:
-        file.take()
+        read(file.take(), {"format": text})
         users = Export(None, file.checkpoint)
         for row in file.rows(users):
             need(users.changes <= USER_RECORDS_MAX, "the file has too many records of users")
@@ -1380,8 +1412,10 @@ class Notices:
         self.all, self.spans = [], {}
         for row in rows:
             value = json.loads(row.value)
-            for given in value if is_version_2 else [{"what": "erase", "events": [[each, each] for each in value]}]:
-                self.add(given, row.time)
+            is_old = all(type(each) is int for each in value)
+            need(isinstance(value, list) and (is_old or is_version_2), "the ledger has no list of notices here")
+            for given in [{"what": "erase", "events": [[each, each] for each in value]}] if is_old else value:
+                self.add(given if isinstance(given, dict) else {}, row.time)
         self.start = min((each.number for each in self.all if each.what == "start"), default=float("inf"))
         for spans in self.spans.values():
             spans.sort(key=lambda span: span[0])
@@ -1390,11 +1424,17 @@ class Notices:
                     spans[index] = (spans[index][0], *spans[index - 1][1:])
 
     def add(self, given, arrived):
-        notice = Record(number=given.get("number", 0), what=given.get("what"), table=given.get("table"),
-                        tableId=given.get("tableId"), arrived=arrived, given=given, before=time_in(given, "before", 0),
-                        since=time_in(given, "since", arrived))
+        """A notice stays in the ledger for ever, so a damaged one must not spoil every later file."""
+        def member(name, kind, otherwise=None):
+            return given[name] if type(given.get(name)) is kind else otherwise
+
+        notice = Record(number=member("number", int, 0), what=member("what", str), table=member("table", str, ""),
+                        tableId=member("tableId", int), arrived=arrived, before=time_in(given, "before", 0),
+                        since=time_in(given, "since", arrived), wasDetached=member("wasDetached", bool),
+                        isRekeyed=member("isRekeyed", bool))
         self.all.append(notice)
-        self.spans.setdefault(notice.what, []).extend((*span, notice) for span in given.get("events", []))
+        spans = [span for span in member("events", list, []) if len(attempt(read, span, [number]) or []) == 2]
+        self.spans.setdefault(notice.what, []).extend((*span, notice) for span in spans)
 
     def naming(self, what, index):
         spans = self.spans.get(what, [])
@@ -1404,7 +1444,7 @@ class Notices:
     def fate(self, index, arrived, layers):
         head = json.loads(layers[2]) if len(layers) > 2 else None
         is_old, expiry = head is None and index < self.start, self.naming("expire", index)
-        if self.naming("erase", index) and (is_old or head and head["erasable"] is True):
+        if self.naming("erase", index) and (is_old or head and head.get("erasable") is True):
             return "erased"
         if expiry and (is_old or head) and min(arrived, time_in(head or {}, "at", arrived)) < expiry.before:
             return "expired"
@@ -1424,7 +1464,7 @@ class Notices:
         own = self.all if table is None else self.of_table(table)
 
         def is_open(detach):
-            return not any(each.given.get("wasDetached") and each.table == detach.table
+            return not any(each.wasDetached and each.table == detach.table
                            for each in own if each.number > detach.number)
 
         return [each for each in own if min(each.since, each.arrived) < until and (
@@ -1433,10 +1473,20 @@ class Notices:
 
 
 def time_in(members, name, otherwise):
-    try:
-        return date(members[name])
-    except (LookupError, TypeError, ValueError):
-        return otherwise
+    found = attempt(written_date, members.get(name), 0)
+    return otherwise if found is None else found
+
+
+def raw_members(given):
+    """Returns the members of a JSON object, each value as it is written."""
+    members, decode = {}, json.JSONDecoder().raw_decode
+    rest = given[1:].lstrip() if given.startswith("{") else ""
+    while rest.startswith('"'):
+        name, end = decode(rest)
+        rest = rest[end:].lstrip(": \t\r\n")
+        _, end = decode(rest)
+        members[name], rest = rest[:end], rest[end:].lstrip(", \t\r\n")
+    return members
 
 
 def events_of(file, batches, log, is_version_2):
@@ -1517,7 +1567,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
         counts[event.state] = counts.get(event.state, 0) + copies
         tags = json.loads(event.layers[1]) if scope.tag and key is None and event.layers[3:] else None
         if tags and (tags["to"] or tags["from"]) == scope.tag:
-            key = json.loads(event.layers[3], parse_int=str, parse_float=str)["key"] or {}
+            key = raw_members(raw_members(event.layers[3])["key"])
         on_row(event)
     noticed, facts = noticing.end(), batches.end()
     maps = ("audit.notices" if is_version_2 else "audit.erased", "audit", b"")
@@ -1534,7 +1584,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     if table is not None:
         facts.table = table
     if scope.tag is not None:
-        facts.key = ",".join(each if isinstance(each, str) else json.dumps(each) for each in (key or {}).values()).encode()
+        facts.key = ",".join(json.loads(each) if each[0] == '"' else each for each in (key or {}).values()).encode()
     facts.doubts = ["A restore of the database has lost events."] if counts.get("lost") else []
     if scope.stateOf is None:
         facts.doubts += doubts_of_period(facts, notices, own, scope, key)
@@ -1550,7 +1600,7 @@ def doubts_of_period(facts, notices, own, scope, key):
               for each in notices.gaps(facts.since, facts.until, scope.table)]
     if own and facts.since < own[0].arrived:
         doubts.append(f"The table was not watched before {iso(own[0].arrived)}.")
-    is_rekeyed = any(each.given.get("isRekeyed") or each.what == "watch" for each in own[1:] if each.arrived >= facts.since)
+    is_rekeyed = any(each.isRekeyed or each.what == "watch" for each in own[1:] if each.arrived >= facts.since)
     if scope.tag is not None and (is_rekeyed or key is None):
         doubts.append("The key of the table has changed, or no event shows the key of this row.")
     return doubts
@@ -1580,7 +1630,8 @@ def check_lone_receipt(given, trust):
 def check_witness_proof(given, trust, policy):
     """A witness proof shows that a checkpoint contains the leaf of a receipt (W 8)."""
     head, _, note = given.partition("\n\n")
-    _, extra, index, *siblings = head.split("\n")
+    version, extra, index, *siblings = head.split("\n")
+    need(version == "c2sp.org/tlog-proof@v1", "the witness proof has an unknown version")
     need(extra.startswith("extra "), "the witness proof has no receipt")
     receipt = check_receipt(unwrap(from_base64(extra.removeprefix("extra "))), trust)
     need(receipt.txId and index == f"index {receipt.txId.seqno}", "the index is not that of the transaction")
@@ -1590,29 +1641,36 @@ def check_witness_proof(given, trust, policy):
                   origin=checkpoint.origin, has_checkpoint=True)
 
 
-def check_file(stream, trust, policy, on_row):
-    """Finds the kind of the file. A wrong guess can only refuse it."""
-    def demand(option, name):
-        if option is None:
-            raise WrongOptions(f"this kind of file needs {name}")
-        return option
-
+def identify(stream):
+    """Returns the kind of the file, from its form alone, and its content. A wrong guess can only refuse it."""
     start = stream.peek(64)[:64]
+    if not start:
+        raise Unchecked("it is empty. Get it again")
     if start.decode(encoding_of(start), "replace").lstrip().lower().startswith("<!doctype html"):
-        lines = io.TextIOWrapper(stream, encoding=encoding_of(start))
-        return check_audit_file(lines, demand(trust, "--service-cert"), policy, on_row)
+        return "audit-file", io.TextIOWrapper(stream, encoding=encoding_of(start))
     data = stream.read(LINE_CHARS_MAX)
     need(len(data) < LINE_CHARS_MAX, "the file is too large")
     given = unwrap(data)
-    if isinstance(given, bytes) or given.startswith("{"):
-        members = parse_json(given, unique_members) if isinstance(given, str) else {}
-        if "format" in members or isinstance(members.get("proof"), dict):
-            return check_bundle(members, demand(trust, "--service-cert"), policy)
-        return check_lone_receipt(given, demand(trust, "--service-cert"))
-    if given.startswith("c2sp.org/tlog-proof@v1\n"):
-        return check_witness_proof(given, demand(trust, "--service-cert"), demand(policy, "--policy"))
-    need("\n\n\u2014 " in given, "this is not a proof, an auditor's file, a receipt or a checkpoint")
-    checkpoint, is_witnessed = open_checkpoint(given, demand(policy, "--policy"))
+    if isinstance(given, bytes):
+        return "consistency-receipt" if attempt(lambda: read_cose(given).older) else "receipt", given
+    if given.startswith("{"):
+        return "proof" if re.search(r'"sealane\\?/(proof|export|state|bundle)\\?/', given) else "receipt", given
+    if given.startswith("c2sp.org/tlog-proof@"):
+        return "witness-proof", given
+    need(re.match(r".+\n\d+\n[\w+/]{43}=\n", given), "this is not a proof, an auditor's file, a receipt or a checkpoint")
+    return "checkpoint", given
+
+
+def check_file(kind, given, trust, policy, on_row):
+    if kind == "audit-file":
+        return check_audit_file(given, trust, policy, on_row)
+    if kind == "proof":
+        return check_bundle(parse_json(given, unique_members), trust, policy)
+    if kind == "witness-proof":
+        return check_witness_proof(given, trust, policy)
+    if kind != "checkpoint":
+        return check_lone_receipt(given, trust)
+    checkpoint, is_witnessed = open_checkpoint(given, policy)
     return Record(kind="checkpoint", level="witnessed" if is_witnessed else "recorded",
                   origin=checkpoint.origin, size=checkpoint.size, root=checkpoint.root, has_checkpoint=True)
 
@@ -1644,16 +1702,19 @@ def mishap_of(stream, error):
 
 # The verdict
 
+QUESTION = ("map", "key", "prefix", "log", "table", "since", "until", "at")
+
 
 def check_question(facts, asked):
     """A genuine file about something else is refused."""
+    reading = getattr(facts, "reading", None)
+    needs_map = asked and reading and reading.is_empty and ("key" in asked or "prefix" in asked or not reading.codecs)
+    if needs_map and "map" not in asked:
+        need(facts.map == "records", f"it shows nothing of the map {quoted(facts.map)}. If you mean that map, give --map")
     if asked and hasattr(facts, "prefix"):
         asked = {"prefix": b"", **asked}
-    if asked and hasattr(facts, "table"):
-        asked = {"table": None, "key": None, **asked}
-    reading = getattr(facts, "reading", None)
-    if asked and reading and reading.is_empty and "map" not in asked:
-        need(facts.map == "records", f"it shows nothing of the map {quoted(facts.map)}. If you mean that map, give --map")
+    for name in ("table", "key") if asked and hasattr(facts, "table") else ():
+        need(name in asked or not hasattr(facts, name), f"it is only about one {name}, and you asked for more")
     for name, wanted in asked.items():
         is_answer = getattr(facts, name, None) in (wanted, f"public.{wanted}" if name == "table" else wanted)
         if name == "at" and facts.kind == "proof" and facts.at is None and isinstance(wanted, int):
@@ -1688,7 +1749,7 @@ def limits_of(facts, asked, accepted):
     if not getattr(facts, "is_over", True):
         limits.append("The period was not over when the file was made.")
     if hasattr(facts, "issuedAt"):
-        now = (datetime.now(timezone.utc) - EPOCH) // timedelta(milliseconds=1)
+        now = now_ms()
         is_ahead = facts.issuedAt > facts.signedAt + 60_000
         if is_ahead or facts.issuedAt > now + 300_000:
             clock = f"the service's clock said {iso(facts.signedAt)}" if is_ahead else f"your clock says {iso(now)}"
@@ -1715,9 +1776,6 @@ def title_of(facts, limits, accepted):
 def notes_of(facts, policy):
     """Returns the parts of the file that this run has not checked."""
     notes = []
-    if hasattr(facts, "viewer"):
-        notes.append("The viewer in the file was not checked, so a browser may show something else.")
-        notes.append("The member viewer is its SHA-256, and `sealane verify` knows that of each release.")
     if getattr(facts, "has_checkpoint", False) and policy is None:
         notes.append("The file has a checkpoint. Signatures of witnesses on it count only with --policy.")
     if getattr(facts, "has_timestamps", False):
@@ -1769,32 +1827,51 @@ def shown(facts, names):
     return found
 
 
-def verdict_of(options, on_row):
-    if options.level == "witnessed" and options.policy is None:
-        raise WrongOptions("--level witnessed needs --policy")
-    asked = {name: getattr(options, name) for name in ("map", "key", "prefix", "log", "table", "since", "until", "at")}
-    asked = {name: value for name, value in asked.items() if value is not None}
-    trust = options.service_cert and Trust(read_option(options.service_cert, "a certificate", read_service_keys))
-    policy = options.policy and read_option(options.policy, "a policy", lambda data: read_policy(unwrap(data)))
-    for name in options.references:
-        if trust is None:
-            raise WrongOptions("--with needs --service-cert")
-        given = read_option(name, "a consistency receipt or a chain of identities", unwrap)
+def check_options(options, kind):
+    """No option may go unused because of the kind of the file."""
+    is_note = kind in ("witness-proof", "checkpoint")
+    for is_wrong, why in (
+        (options.list and kind != "audit-file", "--list is only for an auditor's file"),
+        (options.reference is not None and (is_note or kind == "consistency-receipt"), "--with is not for such a file"),
+        (options.policy and kind == "consistency-receipt", "--policy is not for such a file"),
+        (not options.policy and is_note, "this kind of file needs --policy"),
+        (not options.service_cert and kind != "checkpoint", "this kind of file needs --service-cert"),
+    ):
+        if is_wrong:
+            raise WrongOptions(why)
+
+
+def trust_of(options):
+    def add(data):
+        given = unwrap(data)
         if isinstance(given, bytes):
             trust.add_consistency_receipt(given)
         else:
             trust.add_identities(parse_json(given))
+
+    trust = options.service_cert and Trust(read_option(options.service_cert, "a certificate", read_service_keys))
+    if options.reference is not None:
+        read_option(options.reference, "a consistency receipt or a chain of identities of this service", add)
+    return trust
+
+
+def verdict_of(options, on_row):
+    if options.level == "witnessed" and options.policy is None:
+        raise WrongOptions("--level witnessed needs --policy")
+    if None not in (options.since, options.until) and options.until <= options.since:
+        raise WrongOptions("--from must be before --to")
+    asked = {name: getattr(options, name) for name in QUESTION if getattr(options, name) is not None}
     with open(options.file, "rb") as stream:
         try:
-            facts = check_file(stream, trust, policy, on_row)
+            kind, given = identify(stream)
+            check_options(options, kind)
+            policy = options.policy and read_option(options.policy, "a policy", lambda data: read_policy(unwrap(data)))
+            trust = trust_of(options)
+            facts = check_file(kind, given, trust, policy, on_row)
         except (Refused, *MALFORMED) as error:
             mishap = stream.seekable() and mishap_of(stream, error)
             need(not mishap, mishap)
             raise
-    if options.references and not hasattr(facts, "standing"):
-        raise WrongOptions("--with is not for this kind of file")
-    if options.list and not hasattr(facts, "viewer"):
-        raise WrongOptions("--list is only for an auditor's file")
     check_question(facts, asked)
     if policy and not getattr(facts, "has_checkpoint", False):
         raise Unchecked("the file has no checkpoint, so no policy can be checked. Ask for one with witnesses")
@@ -1824,19 +1901,61 @@ def read_option(name, what, parse):
 
 
 def read_service_keys(data):
-    """Reads a certificate in DER, or any number of them in PEM."""
-    pems = re.findall("BEGIN CERTIFICATE-----(.*?)-----END", data.decode(encoding_of(data), "replace"), re.S)
+    """Reads a certificate in DER or PEM, also as a variable holds it: in base64, or with escaped line ends."""
+    data = attempt(lambda: from_base64("".join(unwrap(data).split()))) or data
+    given = re.sub(r"\\+[rn]", "", data.decode(encoding_of(data), "replace"))
+    pems = re.findall("BEGIN CERTIFICATE-----(.*?)-----END", given, re.S)
     certificates = map(x509.load_der_x509_certificate, [base64.b64decode(pem) for pem in pems] or [data])
-    keys = [key_of(each) for each in certificates if is_authority(each)]
-    need(keys, "it does not belong to a service")
+    keys = {key_of(each) for each in certificates if is_authority(each)}
+    need(len(keys) == 1, f"it holds {len(keys)} authorities. Use the file service.pem of a node")
     return keys
 
 
-def date(given, into_day_ms=0):
+MONTHS = "jan feb mar apr may jun jul aug sep oct nov dec".split()
+WEEKDAY = "(?:(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*,? )?"
+YEAR, MONTH, DAY = r"(?P<year>\d{4})", f"(?P<month>{'|'.join(MONTHS)})[a-z]*", r"(?P<day>\d\d?)"
+SECONDS = r"(?P<second>\d\d)(?:[.,](?P<fraction>\d+))?"
+CLOCK = rf"(?P<hour>\d\d?):(?P<minute>\d\d)(?::{SECONDS})?(?: ?(?P<half>[ap])m)?"
+ZONE = r"(?P<utc>z|utc?|gmt)?(?:(?P<sign>[+-])(?P<hours>[01]\d|2[0-3]|\d)(?::?(?P<minutes>[0-5]\d))?)?"
+# What `datetime.fromisoformat` reads depends on the version of Python.
+DATE_FORMS = [
+    rf"{YEAR}[-/](?P<month>\d\d?)[-/]{DAY}(?:[t ]{CLOCK})? ?{ZONE}(?:\[[\w/+-]+\])?",  # RFC 3339 and 9557
+    rf"{YEAR}-(?P<month>\d\d)-{DAY} {CLOCK} (?=[+-]\d{{4}} ){ZONE} [a-z]{{3,5}}",  # Go
+    rf"{YEAR}(?P<month>\d\d)(?P<day>\d\d)(?:t(?P<hour>\d\d)(?P<minute>\d\d)(?:{SECONDS})?{ZONE})?",  # ISO 8601
+    rf"{WEEKDAY}{DAY} {MONTH},? {YEAR}(?:,? {CLOCK})? ?{ZONE}",  # mail and HTTP
+    rf"{WEEKDAY}{MONTH} {DAY},? {YEAR}(?:,? {CLOCK})? ?{ZONE}(?: \([^()]*\))?",  # JavaScript
+    rf"{WEEKDAY}{MONTH} {DAY} {CLOCK} ?{ZONE} {YEAR}",  # date
+    rf"{WEEKDAY}{MONTH} {DAY} {CLOCK} {YEAR} {ZONE}",  # git log
+]
+YEAR_10000_MS = 253_402_300_800_000
+
+
+def written_date(given, into_day_ms):
     """Reads a time with its zone, or a day, which is in UTC unless a zone follows."""
-    if re.fullmatch(r"\d{4}-\d\d-\d\d([+-]\d\d:\d\d)?", given):
-        return date(f"{given[:10]}T00:00{given[10:] or 'Z'}") + into_day_ms
-    return (datetime.fromisoformat(given.replace("Z", "+00:00")) - EPOCH) // timedelta(milliseconds=1)
+    expected = "expected a date such as 2025-12-31, or a time such as 2025-12-31T17:00:00+01:00"
+    found = next(filter(None, (re.fullmatch(form, given, re.ASCII | re.IGNORECASE) for form in DATE_FORMS)), None)
+    need(found, expected)
+    own = Record(**{"half": "", **{name: each.lower() for name, each in found.groupdict("").items()}})
+    # In 2025-12-31-05, the last number could be an hour.
+    need((own.utc or own.sign) if own.hour else (own.sign != "-" or own.minutes), expected)
+    hour = int(own.hour or 0)
+    if own.half:
+        need(1 <= hour <= 12, expected)
+        hour = hour % 12 + (12 if own.half == "p" else 0)
+    month = MONTHS.index(own.month) + 1 if own.month in MONTHS else own.month
+    offset = timedelta(hours=int(own.hours or 0), minutes=int(own.minutes or 0))
+    whole = datetime(*(int(each or 0) for each in (own.year, month, own.day, hour, own.minute, own.second)),
+                     tzinfo=timezone(-offset if own.sign == "-" else offset))
+    ms = (whole - EPOCH) // timedelta(milliseconds=1) + (int(f"{own.fraction}000"[:3]) if own.hour else into_day_ms)
+    need(ms >= 0, "expected a time from 1970 on")
+    return min(ms, YEAR_10000_MS - 1)
+
+
+def date(given, into_day_ms=0):
+    given = re.sub(f"[{BLANKS}]+", " ", given.strip(BLANKS))
+    if given.lower() == "now":
+        return now_ms()
+    return 1000 * int(given[1:]) if re.fullmatch("@[0-9]{1,11}", given) else written_date(given, into_day_ms)
 
 
 def end_date(given):
@@ -1844,40 +1963,74 @@ def end_date(given):
 
 
 def date_or_transaction(given):
-    return tx_id(given) if re.fullmatch(r"[1-9][0-9]{0,14}\.[1-9][0-9]{0,14}", given) else date(given, DAY_MS - 1)
+    return tx_id(given) if re.fullmatch(r"[0-9]+\.[0-9]+", given) else date(given, DAY_MS - 1)
 
 
 def transactions(given):
-    try:
-        return [tx_id(each) for each in given.split(",")]
-    except Refused:
-        raise argparse.ArgumentTypeError("expected a transaction, such as 3.17") from None
+    return [tx_id(each) for each in given.split(",")]
+
+
+def typed_key(given):
+    has_hidden = re.search("[\0-\x1f\x7f-\x9f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]", given)
+    is_key = 1 <= len(given) <= 256 and given == given.strip(BLANKS) and not has_hidden
+    need(is_key, "a key has 1 to 256 characters, without control characters, and without blanks at its ends")
+    need(given.upper() not in ("%2E", "%2E%2E"), "no key is an escaped dot")
+    return given.encode()
+
+
+def typed_path(given):
+    need(given.strip(BLANKS), "it is empty. Give a path")
+    return os.path.expanduser(given)
+
+
+def typed_level(given):
+    need(given in list(LEVELS)[1:], "expected asserted, recorded or witnessed")
+    return given
+
+
+# Each flag has the name of its value, the function that reads it, and two texts for --help.
+FLAGS = {
+    "--service-cert": ("service_cert", typed_path, "FILE", "the certificate of the service that you trust"),
+    "--policy": ("policy", typed_path, "FILE", "demand that these witnesses have signed the checkpoint in the file"),
+    "--with": ("reference", str, "FILE", "a consistency receipt or a chain of identities, for a file of a former key"),
+    "--level": ("level", typed_level, "LEVEL", "demand at least this level: asserted, recorded or witnessed"),
+    "--map": ("map", str, "NAME", "demand that the file is about this map"),
+    "--key": ("key", typed_key, "KEY", "demand that the proof is about this key"),
+    "--prefix": ("prefix", str.encode, "TEXT", "demand that the file has this prefix"),
+    "--log": ("log", str, "NAME", "demand that the file is about this audit log"),
+    "--table": ("table", str, "NAME", "demand that the file is about this table of the log, and with --key one row"),
+    "--from": ("since", date, "TIME", "demand that the period begins with this day in UTC, or at this time"),
+    "--to": ("until", end_date, "TIME", "demand that the period ends with this day, or before this time"),
+    "--at": ("at", date_or_transaction, "MOMENT", "demand this moment: a transaction, a time, or the end of a day"),
+    "--accept-recovery": ("accept_recovery", transactions, "TRANSACTION",
+                          "accept a recovery or restore that you know of; the verdict still names it"),
+}
 
 
 def parse_options(arguments):
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0], allow_abbrev=False)
     add = parser.add_argument
     add("file")
-    add("--service-cert", metavar="FILE", help="the certificate of the service that you trust")
-    add("--policy", metavar="FILE", help="demand that these witnesses have signed the checkpoint in the file")
-    add("--with", dest="references", metavar="FILE", action="append", default=[],
-        help="a consistency receipt or a chain of identities, for a file of a former key")
-    add("--level", choices=list(LEVELS)[1:], help="demand at least this level")
-    add("--map", help="demand that the file is about this map")
-    add("--key", type=str.encode, help="demand that the proof is about this key")
-    add("--prefix", type=str.encode, help="demand that the file has this prefix")
-    add("--log", help="demand that the file is about this audit log")
-    add("--table", help="demand that the file is about this table of the log, and with --key about one row")
-    add("--from", dest="since", metavar="TIME", type=date, help="demand that the period begins with this day in UTC,"
-        " or at this time with its zone")
-    add("--to", dest="until", metavar="TIME", type=end_date,
-        help="demand that the period ends with this day, or before this time")
-    add("--at", type=date_or_transaction, help="demand this moment: a transaction, a time, or the end of a day")
-    add("--accept-recovery", metavar="TRANSACTION", type=transactions, action="extend", default=[],
-        help="accept a recovery or restore that you know of; the verdict still names it")
+    for flag, (name, _, metavar, words) in FLAGS.items():
+        add(flag, dest=name, metavar=metavar, help=words)
     add("--list", action="store_true", help="print each change, value or event of an auditor's file")
     add("--json", action="store_true", help="print the verdict as one line of JSON, and one more for each row")
-    return parser.parse_args(arguments)
+    # The values are read here, because argparse takes a key such as -a for an option.
+    values, others, words = {"accept_recovery": []}, [], iter(arguments)
+    for word in words:
+        flag, equals, given = word.partition("=")
+        if flag not in FLAGS:
+            others += [word, *words] if word == "--" else [word]
+            continue
+        (name, parse, *_), given = FLAGS[flag], given if equals else next(words, None)
+        try:
+            need(given is not None, "its value is missing")
+            is_twice = name in values and name in (*QUESTION, "level")
+            need(not is_twice, "it is given twice. One file answers one question")
+            values[name] = values[name] + parse(given) if name == "accept_recovery" else parse(given)
+        except (Refused, ValueError) as error:
+            parser.error(f"{flag}: {error}")
+    return parser.parse_args(others, argparse.Namespace(**values))
 
 
 def readable(members):

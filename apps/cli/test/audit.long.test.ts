@@ -1,20 +1,18 @@
 /** From an existing database to an auditor's file, with commands alone. */
 
-import { execFile, spawnSync } from "node:child_process";
+import { execFile } from "node:child_process";
 import { chmod, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { program } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { POSTGRES, type Running, startPostgres } from "../../../packages/audit/test/processes.js";
+import { runPython } from "../../../packages/verify/test/python.js";
 import { run } from "../src/cli.js";
 import { finished, launch, started } from "./command.js";
 import { chunksOf, command, FakeIo } from "./fake-io.js";
 import { HOST, LISTEN } from "./listen.js";
 import { newDirectory } from "./service.js";
 
-const VERIFY_PY = fileURLToPath(new URL("../../../packages/verify/verify.py", import.meta.url));
 const SETTINGS = `tables:
   customers: { person: id, omit: password }
   invoices:
@@ -74,9 +72,7 @@ describe("sealane audit", () => {
       const text = await audit(code, "export", "--out", file, ...choice);
       const ours = await command(["verify", file, ...trust, "--json", ...demands]);
       expect(ours.code, ours.err).toBe(demandsCode);
-      const theirs = spawnSync(program("python3"), [VERIFY_PY, file, ...trust, "--json", ...demands], {
-        encoding: "utf8",
-      });
+      const theirs = runPython([file, ...trust, "--json", ...demands]);
       const [{ result, level = null, events }, verdict] = [JSON.parse(theirs.stdout), JSON.parse(ours.out[0])];
       expect([theirs.status, result, level, events?.erased]).toEqual([
         demandsCode,

@@ -1,19 +1,15 @@
 /** The commands on the folder of an embedded ledger. */
 
-import { spawnSync } from "node:child_process";
 import { readFile, rename, rm, writeFile } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
 import { open } from "@sealane/embedded";
 import { openLogSource } from "@sealane/operate/store";
-import { program } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { startAuthority } from "../../../packages/embedded/test/authority.js";
+import { runPython } from "../../../packages/verify/test/python.js";
 import { launch, started } from "./command.js";
 import { command } from "./fake-io.js";
 import { LISTEN } from "./listen.js";
 import { newDirectory } from "./service.js";
-
-const VERIFY_PY = fileURLToPath(new URL("../../../packages/verify/verify.py", import.meta.url));
 
 async function run(code: number, ...args: string[]): Promise<string> {
   const ended = await command(args);
@@ -207,7 +203,7 @@ test("proofs and files carry the time stamps of the folder's log", { timeout: 12
   await exported();
   expect(await verify(1, "audit.html")).toContain("1 change without a time stamp");
   for (const file of ["a.json", "audit.html"]) {
-    const { status, stdout } = spawnSync(program("python3"), [VERIFY_PY, at(file), ...trust], { encoding: "utf8" });
+    const { status, stdout } = runPython([at(file), ...trust]);
     expect([status, stdout]).toEqual([0, expect.stringContaining("time stamps, which were not checked")]);
   }
   authority.answer = () => "garbage";

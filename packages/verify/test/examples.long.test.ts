@@ -17,11 +17,13 @@ const sections = [...text.matchAll(/^## (.*)\n([^#]*?)```\w+\n([^`]*)```/gm)].ma
 const blockOf = (wanted: string) => sections.find(({ name }) => name === wanted).block;
 const [serviceCertificate, policy] = [blockOf("The certificate"), blockOf("The policy")];
 
+const VIEWER = "<!doctype html>";
+
 /** A page of an export or a state is checked inside an auditor's file. */
 function fileOf(block: string): string {
   if (block.startsWith("{") && /"format": "sealane\/(export|state)/.test(block))
     return fileOf(`${DATA_START}\n${firstLine(serviceCertificate)}${auditFilePage(block)}${auditFileEnd()}`);
-  return block.startsWith(DATA_START) ? `<!doctype html>\n${block}` : block;
+  return block.startsWith(DATA_START) ? `${VIEWER}\n${block}` : block;
 }
 
 const examples = sections.flatMap(({ name, block, level }) => (level ? [{ name, level, file: fileOf(block) }] : []));
@@ -51,7 +53,7 @@ function inPython(cases: readonly (readonly [file: string | Buffer, ...flags: st
   writeFileSync(join(folder, "policy.txt"), ownPolicy);
   for (const [index, [file]] of cases.entries()) writeFileSync(join(folder, `${index}`), file);
   const all = cases.map(([, ...flags], index) => [`${index}`, "--service-cert", "service.pem", ...flags]);
-  return verifyInPython(all, folder);
+  return verifyInPython(all, folder, VIEWER);
 }
 
 test("Python gives the same levels, however a file was saved, until a value changes", () => {
