@@ -1166,6 +1166,12 @@ def looks_like_text(data, codec):
     return codec is None and decoded(data, None)["type"] == "text"
 
 
+def first_codec(codec):
+    if isinstance(codec, list):
+        return first_codec(codec[0]) if codec else None
+    return "text" if codec == "plain" else codec
+
+
 def doubt_of(data, forms, part):
     if not forms or (part == "prefix" and not data):
         return None
@@ -1174,6 +1180,8 @@ def doubt_of(data, forms, part):
     if any(looks_like_text(data, each) for each in forms):
         return "unknown"
     texts = {typed_text(data, each, part) for each in forms} - {None}
+    if texts and {"json", "text"} <= set(map(first_codec, forms)):
+        return "mixed"  # In JSON, the text "7-a" does not begin with 7.
     if None in forms or any(all(stands_for(given, each, part, data) for each in forms) for given in texts):
         return None
     return "mixed" if texts else "foreign" if part == "key" or looks_like_text(data, None) else None

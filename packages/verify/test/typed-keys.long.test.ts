@@ -71,3 +71,10 @@ test("the same questions fit a file", () => {
       !keyDifference({ part: "key", bytes: fromHex(bytes), codecs, isEmpty, doubt: undefined }, text),
   );
 });
+
+test("digits are in doubt across a migration from text to JSON", () => {
+  expect(doubtOf(utf8("2026"), ["plain", "json"], "prefix")).toBe("mixed");
+  expect(doubtOf(utf8("2026"), [["text"], ["json"]], "prefix")).toBe("mixed");
+  expect(doubtOf(utf8("7"), ["text", "json"], "key")).toBe("mixed");
+  expect(doubtOf(utf8("2026"), ["plain", ["text", "json"]], "prefix")).toBeUndefined();
+});

@@ -59,10 +59,18 @@ export function doubtOf(bytes: Uint8Array, codecs: readonly KeyCodec[], part: Ke
   if (codecs.some((codec) => looksLikeText(bytes, codec))) return "unknown";
   if (codecs.includes(null)) return undefined;
   const texts = codecs.flatMap((codec) => typedText(bytes, codec, part) ?? []);
+  // The prefix 7 has the same bytes under both, but in JSON the text "7-a" begins with a quote.
+  const starts = codecs.map(firstCodecOf);
+  if (texts.length > 0 && starts.includes("json") && starts.includes("text")) return "mixed";
   if (texts.some((text) => codecs.every((codec) => standsFor(text, codec, part, bytes)))) return undefined;
   if (texts.length > 0) return "mixed";
   // A prefix may end inside any part of a key. In hex, nobody takes it for another one.
   return part === "key" || looksLikeText(bytes, null) ? "foreign" : undefined;
+}
+
+function firstCodecOf(codec: KeyCodec = null): KeyCodec {
+  if (codec === "plain") return "text";
+  return codec === null || typeof codec === "string" ? codec : firstCodecOf(codec[0]);
 }
 
 /** Whether a reader sees text where the codec is unknown. */
