@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "be70cf691363d12220109e6cf4cbb70b4576aaf1f7bfae82ec155138855684d3",  # this release
+    "7a2b87c37a1738111a49fb9e99ca3b4ca044fbafcb9ad6ee17a4d9a4d552659c",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
