@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "7a2b87c37a1738111a49fb9e99ca3b4ca044fbafcb9ad6ee17a4d9a4d552659c",  # this release
+    "778cffe2171052f6f58e2ff4760e13ac3ade69f1bad37c3aecfcb1c721a8c63c",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1130,13 +1130,14 @@ def key_bytes(given, codec):
 
 
 def prefix_bytes(given, codec):
-    if given == "" or codec == "text":
-        return given.encode()
+    if given == "":
+        return b""
     if codec == "json":
-        wholes = [given + end for end in ('"', "]", '"]', "0]", "}", '"}', "0}")]
+        wholes = [given + end for end in ('"', "]", '"]', "0]")]
+        need(given[0] in '"[', "only the keys of texts and arrays begin alike")
         if any(stands_for(each, codec, "key", each.encode()) for each in wholes):
             return given.encode()
-        need(not given.lstrip(BLANKS).startswith(("[", "{")), "no longer key begins so")
+        need(given[0] != "[", "no longer key begins so")
     if not isinstance(codec, list):
         return key_bytes(given, codec)
     if not given.lstrip(BLANKS).startswith("["):
@@ -1286,7 +1287,8 @@ def check_bundle(given, trust, policy):
              "timestamps?": TIMESTAMPS}
     bundle = read(given if "proof" in given else {"proof": given}, shape)
     is_older_form = "proof" not in given or set(given) == {"salt", "proof"}
-    known = "sealane/bundle/2" if has_fork(bundle.timestamps) else "sealane/bundle/1"
+    has_earlier_caller = bundle.callers and bundle.callers["at"] != bundle.proof["transactions"][0]["txId"]
+    known = "sealane/bundle/2" if has_fork(bundle.timestamps) or has_earlier_caller else "sealane/bundle/1"
     need(is_older_form or bundle.format == known, "the file has an unknown format")
     checkpoint, is_witnessed = open_checkpoint(bundle.checkpoint, policy, bundle.timestamps)
     count = 1 if bundle.callers is None else 2
@@ -1840,7 +1842,7 @@ def check_options(options, kind):
     is_note = kind in ("witness-proof", "checkpoint")
     for is_wrong, why in (
         (options.list and kind != "audit-file", "--list is only for an auditor's file"),
-        (options.reference is not None and (is_note or kind == "consistency-receipt"), "--with is not for such a file"),
+        (options.references and (is_note or kind == "consistency-receipt"), "--with is not for such a file"),
         (options.policy and kind == "consistency-receipt", "--policy is not for such a file"),
         (not options.policy and is_note, "this kind of file needs --policy"),
         (not options.service_cert and kind != "checkpoint", "this kind of file needs --service-cert"),
@@ -1858,8 +1860,8 @@ def trust_of(options):
             trust.add_identities(parse_json(given))
 
     trust = options.service_cert and Trust(read_option(options.service_cert, "a certificate", read_service_keys))
-    if options.reference is not None:
-        read_option(options.reference, "a consistency receipt or a chain of identities of this service", add)
+    for name in options.references:
+        read_option(name, "a consistency receipt or a chain of identities of this service", add)
     return trust
 
 
@@ -2000,7 +2002,8 @@ def typed_level(given):
 FLAGS = {
     "--service-cert": ("service_cert", typed_path, "FILE", "the certificate of the service that you trust"),
     "--policy": ("policy", typed_path, "FILE", "demand that these witnesses have signed the checkpoint in the file"),
-    "--with": ("reference", str, "FILE", "a consistency receipt or a chain of identities, for a file of a former key"),
+    "--with": ("references", lambda name: [name], "FILE",
+               "a consistency receipt or a chain of identities, for a file of a former key"),
     "--level": ("level", typed_level, "LEVEL", "demand at least this level: asserted, recorded or witnessed"),
     "--map": ("map", str, "NAME", "demand that the file is about this map"),
     "--key": ("key", typed_key, "KEY", "demand that the proof is about this key"),
@@ -2024,7 +2027,7 @@ def parse_options(arguments):
     add("--list", action="store_true", help="print each change, value or event of an auditor's file")
     add("--json", action="store_true", help="print the verdict as one line of JSON, and one more for each row")
     # The values are read here, because argparse takes a key such as -a for an option.
-    values, others, words = {"accept_recovery": []}, [], iter(arguments)
+    values, others, words = {"accept_recovery": [], "references": []}, [], iter(arguments)
     for word in words:
         flag, equals, given = word.partition("=")
         if flag not in FLAGS:
@@ -2033,9 +2036,9 @@ def parse_options(arguments):
         (name, parse, *_), given = FLAGS[flag], given if equals else next(words, None)
         try:
             need(given is not None, "its value is missing")
-            is_twice = name in values and name in (*QUESTION, "level")
+            is_twice = name in values and name in (*QUESTION, "level", "policy")
             need(not is_twice, "it is given twice. One file answers one question")
-            values[name] = values[name] + parse(given) if name == "accept_recovery" else parse(given)
+            values[name] = values[name] + parse(given) if isinstance(values.get(name), list) else parse(given)
         except (Refused, ValueError) as error:
             parser.error(f"{flag}: {error}")
     return parser.parse_args(others, argparse.Namespace(**values))

@@ -79,8 +79,7 @@ test("after a restore that has lost an event, the others keep their time stamps"
   const token = await readFile(at(`new/former-log/timestamps/${name}`), "base64");
   const [{ txId }] = facts.recoveries;
   const accepting = [...trust, "--accept-recovery", `${txId.view}.${txId.seqno}`];
-  const python = (file: string) =>
-    spawnSync(program("python3"), [VERIFY_PY, at(file), ...trust.slice(0, 2)], { encoding: "utf8" }).stdout;
+  const python = (file: string) => runPython([at(file), ...trust.slice(0, 2)]).stdout;
   for (const file of ["all.html", "last.json"]) {
     const text = await readFile(at(file), "utf8");
     expect(text).toContain(token);

@@ -110,7 +110,7 @@ test("options that are empty, repeated or wrong have the same effect", async () 
     ...[
       ["--from", iso(1), "--to", iso(1)],
       ["--with", policy],
-      ["--with", policy, "--with", consistency],
+      ["--with", identities, "--with", consistency],
       ["--with", saved(identitiesUntil("3.999").replace("3.999", "3.998"))],
       ["--level", "unconfirmed"],
       ["--ke", "a1"],

@@ -51,6 +51,10 @@ test("a verifier encodes a typed key as the codec itself does", () => {
   fc.assert(property, { numRuns: 1_000 });
 });
 
+test.each(["2026", '{"id":7', '["ada"]'])("%s is no prefix of JSON, because it would miss keys", (text) => {
+  expect(typedBytes(text, "json", "prefix")).toBeUndefined();
+});
+
 test("a map that never had an entry says so, and needs its name", async () => {
   const { check } = shop();
   expect((await check("key=7", { key: "7" })).reason).toContain("name it too");

@@ -219,22 +219,20 @@ async function commandOutcome(words: readonly string[]): Promise<string> {
 const EXIT_CODES = { proven: 0, limited: 1, refused: 1, unchecked: 1 };
 const withExitCode = (verdict) => `${outcomeOf(verdict)} ${verdict.exitCode ?? EXIT_CODES[verdict.result]}`;
 
-/** Both commands take one `--with`. */
-const forCommands = () => cases.filter(({ options }) => !(options.consistency && options.identities));
-
 test("the command agrees", { timeout: 300_000 }, async () => {
   const certificate = saved(servicePem);
-  for (const each of forCommands())
+  // The command takes one `--with`.
+  for (const each of cases.filter(({ options }) => !(options.consistency && options.identities)))
     expect.soft(await commandOutcome(argumentsOf(each, certificate)), each.name).toBe(withExitCode(each.verdict));
 });
 
 test("the verifier in Python agrees", { timeout: 300_000 }, () => {
   const certificate = saved(servicePem);
   const found = verifyInPython(
-    forCommands().map((each) => [...argumentsOf(each, certificate), ...(each.evidence.isProof ? [] : ["--list"])]),
+    cases.map((each) => [...argumentsOf(each, certificate), ...(each.evidence.isProof ? [] : ["--list"])]),
     folder,
   );
-  for (const [index, { name, verdict, rows }] of forCommands().entries()) {
+  for (const [index, { name, verdict, rows }] of cases.entries()) {
     const reasons = `${name}\n${verdict.reason}\n${found[index].reason}`;
     expect.soft(withExitCode(found[index]), reasons).toBe(withExitCode(verdict));
     if (verdict.error !== undefined || found[index].reason !== undefined) continue;

@@ -49,7 +49,7 @@ export function addVerify(program: Command, io: Io): void {
     .addOption(acceptRecoveryOption())
     .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction");
   // The last one would win, and the other demand would go unchecked.
-  for (const flag of [...QUESTION, "--level"]) {
+  for (const flag of [...QUESTION, "--level", "--policy"]) {
     let count = 0;
     command.on(`option:${flag.slice(2)}`, () => {
       if (++count > 1) throw usageError(`${flag} is given twice. One file answers one question`);

@@ -1,6 +1,8 @@
 /** Makes the auditor's file of a period. A program loads this with its first report. */
+
 import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
-import { CALLERS_LINE, type ProvenChange } from "@sealane/verify/parts";
+import { RECORDS_MAP } from "@sealane/verify/internal";
+import { CALLERS_LINE, type ProvenChange, quoted } from "@sealane/verify/parts";
 import { fieldsOf } from "@sealane/wire";
 import { type CallOptions, callOptionsOf } from "../call-options.js";
 import { ClientError, malformed } from "../errors.js";
@@ -94,6 +96,8 @@ async function refuseOtherLogs(
 }
 
 function warnOfLimits({ facts }: Parameters<NonNullable<ReportOptions["onPage"]>>[0]): void {
+  if (facts?.keyCodecs?.length === 0 && facts.map !== RECORDS_MAP)
+    process.emitWarning(`a report is about the map ${quoted(facts.map)}, which never had an entry`, "Sealane");
   const description = facts && describeExport(facts, { now: Date.now() });
   if (description?.isWhole === false)
     process.emitWarning(`a report cannot show that it is complete. It says: ${description.title}`, "Sealane");

@@ -49,6 +49,9 @@ export function withTimestamps(own: Description, dated: Dated): Description {
   else if (end?.type === "write") ending = `time-stamped ${delay} later (only the write)`;
   else if (pauses.length > 0)
     ending = `with time stamps up to ${delay} later, but none ${pauses.map(({ short }) => short).join(" or ")}`;
+  // A copy can have dropped the changes of any pause, so the headline names a short one too.
+  else if (end?.type === "stamped")
+    ending += `, with pauses of up to ${durationText(Math.max(lengthOf(end.pause), lengthOf(end.before)))}`;
   return {
     ...own,
     title: `${own.title}, ${ending}`,

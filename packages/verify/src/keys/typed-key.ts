@@ -11,7 +11,7 @@ export type KeyPart = "key" | "prefix";
 
 const IN_HEX = /^\{"hex":"((?:[0-9a-f]{2})*)"\}$/;
 /** A prefix of JSON counts if one of these makes a value of it. */
-const JSON_ENDINGS = ['"', "]", '"]', "0]", "}", '"}', "0}"];
+const JSON_ENDINGS = ['"', "]", '"]', "0]"];
 
 /** @returns undefined if the codec has no such key. */
 export function typedBytes(text: string, codec: KeyCodec, part: KeyPart): Uint8Array | undefined {
@@ -56,11 +56,13 @@ function keyBytes(text: string, codec: KeyCodec): Uint8Array {
 }
 
 function prefixBytes(text: string, codec: KeyCodec): Uint8Array {
-  if (text === "" || codec === "text") return utf8(text);
+  if (text === "") return utf8(text);
   if (codec === "json") {
+    // The reader of 2026 may mean "2026-001", and an object may begin with another member.
+    if (!/^["[]/.test(text)) throw noKey();
     if (JSON_ENDINGS.some((end) => standsFor(text + end, codec, "key", utf8(text + end)))) return utf8(text);
     // The bytes of ["ada",2026] do not begin with those of ["ada"].
-    if (/^\s*[[{]/.test(text)) throw noKey();
+    if (text.startsWith("[")) throw noKey();
   }
   if (codec === null || typeof codec === "string") return keyBytes(text, codec);
   if (codec[0] !== undefined && !/^\s*\[/.test(text)) return joined([prefixBytes(text, codec[0])]).subarray(0, -2);

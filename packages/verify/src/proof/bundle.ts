@@ -1,5 +1,5 @@
 /** One proof, together with what a client has added to it (docs/spec/proofs.md §10). */
-import { fromHex, hex, WireError } from "@sealane/wire";
+import { fieldsOf, fromHex, hex, WireError } from "@sealane/wire";
 import { type FileTimestamp, fileTimestamps, hasFork } from "../timestamp/stamps.js";
 import { BUNDLE_FORMAT, BUNDLE_FORMAT_2, membersIn } from "./document.js";
 import { type Field, hashes, invalid, list, objectInOrder, optional, text, textField } from "./fields.js";
@@ -45,8 +45,10 @@ export function bundleText({
   );
 }
 
-function formatOf({ timestamps }: Pick<Bundle, "timestamps">): string {
-  return hasFork(timestamps) ? BUNDLE_FORMAT_2 : BUNDLE_FORMAT;
+function formatOf({ timestamps, proof, callers }: Omit<Bundle, "salt">): string {
+  const hasEarlierCaller =
+    callers !== undefined && membersIn(callers).at !== fieldsOf(fieldsOf(membersIn(proof).transactions)[0]).txId;
+  return hasFork(timestamps) || hasEarlierCaller ? BUNDLE_FORMAT_2 : BUNDLE_FORMAT;
 }
 
 /** @returns undefined for any other file, and for a damaged one. */

@@ -63,7 +63,7 @@ test("a long pause takes the word time-stamped out of a headline, and fails if t
     return [title, isWhole];
   };
   expect([judged(100), judged(99), judged(100, 99 * HOUR)]).toEqual([
-    ["complete, time-stamped up to 1 second later", true],
+    ["complete, time-stamped up to 1 second later, with pauses of up to 4 days 4 hours", true],
     [expect.stringContaining("with time stamps up to 1 second later, but none in the 4 days 4 hours before"), true],
     ["complete, but its time stamps pause for 4 days 4 hours", false],
   ]);

@@ -1,4 +1,5 @@
 /** Every value that a key has had can be proven with today's certificate. */
+import type { ProvingClient } from "@sealane/client";
 import { type Valid, verify } from "@sealane/verify";
 import { formatTxId } from "@sealane/wire";
 import type { Change } from "../model.js";
@@ -7,6 +8,7 @@ import { provenRow, requireNamed, rowOf, same } from "./evidence.js";
 import { type Check, historyOf } from "./promise.js";
 
 const PROMISE = "proofs";
+const NOBODY = "nobody";
 
 export function proofs(service: Service): Check {
   const { crypto, model, random, world } = service;
@@ -28,6 +30,17 @@ export function proofs(service: Service): Check {
     );
   }
 
+  /** An empty answer fits only its own question, and passes once all recoveries are accepted. */
+  async function checkAbsent(client: ProvingClient): Promise<void> {
+    const { proof, facts } = await client.proof(historyOf(NOBODY), { crypto });
+    const acceptedRecoveries = facts.recoveries?.map(({ txId }) => formatTxId(txId));
+    const options = { serviceCertificate: world.certificate, crypto, acceptedRecoveries };
+    const results: string[] = [];
+    for (const asked of [{ map: facts.map, key: NOBODY }, { key: NOBODY }])
+      results.push((await verify(proof, { ...options, asked })).result);
+    same("the proof of an absent key", results, ["proven", "refused"]);
+  }
+
   return {
     async check({ node, client }) {
       const all = model.changes(PROMISE);
@@ -39,6 +52,8 @@ export function proofs(service: Service): Check {
       ] as const) {
         compare((await client.proof(historyOf(key), { at: at?.txId, crypto })).verdict, key, at);
       }
+
+      await checkAbsent(client);
 
       const { shell } = world;
       if (shell === undefined) return;
