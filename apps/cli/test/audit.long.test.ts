@@ -6,12 +6,13 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { POSTGRES, type Running, startPostgres } from "../../../packages/audit/test/processes.js";
+import { startAuthority } from "../../../packages/embedded/test/authority.js";
 import { runPython } from "../../../packages/verify/test/python.js";
 import { run } from "../src/cli.js";
 import { finished, launch, started } from "./command.js";
 import { chunksOf, command, FakeIo } from "./fake-io.js";
 import { HOST, LISTEN } from "./listen.js";
-import { newDirectory } from "./service.js";
+import { newDirectory, ok } from "./service.js";
 
 const SETTINGS = `tables:
   customers: { person: id, omit: password }
@@ -109,6 +110,21 @@ describe("sealane audit", () => {
       /baseline[\s\S]*update {2}by ada \(login "owner"\)\n {2}total: 900.00 → 950.00$/,
     );
     expect(await audit(1, "history", "invoices", "9")).toContain("no event of this row");
+    const authority = await startAuthority(at("tsa"));
+    const publishing = ["--ledger", at("node"), "--state-dir", at("publisher"), "--origin", "shop", ...trust];
+    const publish = () => ok("checkpoint", "publish", at("log"), ...publishing, "--timestamp", authority.url);
+    await publish();
+    let isWaiting = true;
+    const waiting = audit(0, "export", "--out", at("stamped"), "--checkpoints", at("log"), "--wait", "1m").finally(
+      () => {
+        isWaiting = false;
+      },
+    );
+    while (isWaiting) await publish();
+    await waiting;
+    await writeFile(at("authority.pem"), authority.root);
+    await ok("verify", at("stamped"), ...trust, "--timestamp-ca", at("authority.pem"));
+
     expect(await exported(0, ["--table", "invoices", "--key", "1"], ["--table", "invoices", "--key", "1"])).toContain(
       "is complete: 2 events",
     );

@@ -73,7 +73,12 @@ export class FolderClient extends ServiceClient {
 
   override async proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof> {
     await this.#renewCertificate(options?.timeoutMs);
-    const plain = await super.proof(subject, options);
+    let plain = await super.proof(subject, options);
+    const { change, at, isSelfContained } = plain.facts;
+    // Time stamps and witnesses cover "no change" only through an entry that says so.
+    const needsStatement = (change === undefined || at !== undefined) && !isSelfContained;
+    if (this.#checkpoints !== undefined && options?.record === undefined && needsStatement)
+      plain = await super.proof(subject, { ...options, record: true });
     const { serviceCertificate = this.serviceCertificate, crypto } = options ?? {};
     return this.#checkpoints === undefined ? plain : this.#checkpoints.addTo(plain, { serviceCertificate, crypto });
   }

@@ -34,7 +34,8 @@ test("an old copy gets no time stamp for its end, and an absent key and a quiet 
   const ledger = await opened(folder, options);
   await ledger.put("a", 2);
   const to = new Date(Date.now() + 1);
-  expect((await check((await ledger.proof("b", { record: true })).proof)).result).toBe("proven");
+  for (const [key, how] of [["b"], ["b", { record: true }], ["a", { at: to }]])
+    expect((await check((await ledger.proof(key, how)).proof)).result).toBe("proven");
   expect(await check(await ledger.report({ from: to }))).toMatchObject({
     result: "proven",
     title: expect.stringMatching(/complete: 0 changes.*, time-stamped up to/),

@@ -6,7 +6,7 @@ import { CliError, usageError } from "../cli-error.js";
 import { whyLimited } from "../evidence/limits.js";
 import type { Io } from "../io.js";
 import { requireFree } from "../proof/new-file.js";
-import { timestampFlagsOf } from "../proof/record-options.js";
+import { recordFlagsOf } from "../proof/record-options.js";
 import { descriptionLines, factsJson } from "../proof/render.js";
 import { writeVerifiedFile } from "../proof/verified-file.js";
 import { firstTarget, openWitnessing, witnessFile } from "../proof/witnessing.js";
@@ -131,13 +131,13 @@ interface ExportFlags extends AuditFlags {
   readonly table?: string;
   readonly key?: readonly string[];
   readonly at?: Date | "now";
-  readonly record?: boolean;
   readonly force?: boolean;
 }
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export async function exportLog(io: Io, flags: ExportFlags, command: Command): Promise<void> {
-  const { out, force = false, from: since, to, table, key, record, serviceCert } = flags;
+  const { out, force = false, from: since, to, table, key, serviceCert } = flags;
+  const { record, witnesses } = recordFlagsOf(command);
   if (table === undefined && (key ?? flags.at) !== undefined) throw usageError("--key and --at need --table");
   if (flags.at !== undefined && (key ?? since ?? to) !== undefined) throw usageError("--at goes only with --table");
   const now = new Date();
@@ -147,7 +147,7 @@ export async function exportLog(io: Io, flags: ExportFlags, command: Command): P
   if (isAhead) io.warnLine("sealane: that time is in the future, so the file ends now.");
   const [until, at] = isAhead ? [undefined, flags.at && ("now" as const)] : [to, flags.at];
   await requireFree({ out, force });
-  const stamping = await openWitnessing(timestampFlagsOf(command));
+  const stamping = await openWitnessing(witnesses);
   const plain = firstTarget({ out, force }, stamping);
   const alone = await withAudit(io, flags, async (audit) => {
     await audit.baseline();

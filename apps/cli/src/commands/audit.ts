@@ -4,7 +4,7 @@ import { age } from "../audit/age.js";
 import { keepable } from "../audit/keepable.js";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
-import { CHECKPOINTS } from "../proof/record-options.js";
+import { CHECKPOINTS, waitOption } from "../proof/record-options.js";
 import { instant, since, until } from "../times.js";
 import { collect, listenAddress, once } from "../values.js";
 import { addCommand, onDemand } from "./command.js";
@@ -111,6 +111,7 @@ export function addAudit(program: Command, io: Io): void {
       text === "now" ? text : instant(text),
     )
     .option("--checkpoints <place>", CHECKPOINTS)
+    .addOption(waitOption("record, and wait up to this long for a time stamp that covers the end"))
     .option("--record", "have the service write into its ledger that nothing is missing")
     .option("--force", "replace the file if it exists")
     .action(onDemand(io, async () => (await read()).exportLog));

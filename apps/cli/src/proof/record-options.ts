@@ -22,7 +22,7 @@ export interface WitnessFlags {
   /** Nobody has asked for them, so a file without any is no failure. */
   readonly isOptional?: boolean;
   readonly waitMs: number;
-  /** Whether the command waits for a time stamp. Undefined if it has no flag for that. */
+  /** Whether the command waits for a time stamp. */
   readonly awaitsStamp?: boolean;
   readonly serviceCert: string;
 }
@@ -56,13 +56,14 @@ export function addRecordOptions(
     .option("--policy <file>", "record, wait for a quorum of these witnesses, and put their signatures into the file")
     .option("--checkpoints <place>", CHECKPOINTS)
     .addOption(
-      new Option(
-        "--wait <duration>",
+      waitOption(
         "give up waiting for witnesses after this time; typed without --policy: record, and wait for a time stamp",
-      )
-        .argParser(duration(0, WAIT_MS_MAX))
-        .default(WAIT_MS_DEFAULT, "5m"),
+      ).default(WAIT_MS_DEFAULT, "5m"),
     );
+}
+
+export function waitOption(what: string): Option {
+  return new Option("--wait <duration>", what).argParser(duration(0, WAIT_MS_MAX));
 }
 
 /**
@@ -77,8 +78,7 @@ export function recordFlagsOf(command: Command): RecordFlags {
   if (policy === undefined || !isTyped("policy")) {
     const stamping = timestampFlagsOf(command);
     const awaitsStamp = isTyped("wait");
-    if (awaitsStamp && stamping === undefined)
-      throw usageError("--wait needs --policy or --checkpoints on the command line");
+    if (awaitsStamp && stamping === undefined) throw usageError("--wait needs --checkpoints on the command line");
     return {
       record: record || awaitsStamp,
       callers,
@@ -91,7 +91,7 @@ export function recordFlagsOf(command: Command): RecordFlags {
 }
 
 /** An embedded ledger keeps its log in its folder. @returns undefined if there is no log to use. */
-export function timestampFlagsOf(command: Command): WitnessFlags | undefined {
+function timestampFlagsOf(command: Command): WitnessFlags | undefined {
   const { checkpoints, dataDir, serviceCert } = command.opts<WitnessFlags & { readonly dataDir?: string }>();
   const common = { policy: undefined, waitMs: 0, serviceCert };
   if (command.getOptionValueSource("checkpoints") === "cli") return { ...common, checkpoints };

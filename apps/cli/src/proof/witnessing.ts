@@ -129,16 +129,11 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
   })();
 }
 
-function warnOfLacks(
-  io: Io,
-  { isStamped, isBacked, lateness }: ChosenTimestamps,
-  { awaitsStamp, policy }: WitnessFlags,
-): void {
+function warnOfLacks(io: Io, { isStamped, isBacked, lateness }: ChosenTimestamps, { policy }: WitnessFlags): void {
   if (lateness !== undefined) io.warnLine(`sealane: the file ${lateness}.`);
   if (isStamped && isBacked) return;
   let advice = "Add --wait 2h, which records a statement and waits for the log's next time stamp";
   if (policy !== undefined) advice = "Check the publisher's time-stamp authority";
-  else if (awaitsStamp === undefined) advice = "Choose a period that ends before the last stamped change";
   io.warnLine(`sealane: no time stamp covers the end of this file, so it will not pass --timestamp-ca. ${advice}.`);
 }
 
