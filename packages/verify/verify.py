@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "778cffe2171052f6f58e2ff4760e13ac3ade69f1bad37c3aecfcb1c721a8c63c",  # this release
+    "b4a77960e5bfb3b91ef15822dd8429817beb25ea61fad4baa719ec6efd2e2e43",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -570,6 +570,8 @@ class Trust:
         if is_endorsed and len(signers) == 1:
             return "current"
         if is_confirmed:
+            is_known = self.former is None or {each.id for each in self.former}.issuperset(signers)
+            need(is_known, "a key that the service never had has signed it")
             return "confirmed"
         oldest = next((each for each in self.former or [] if each.id in signers), None)
         need(oldest or is_endorsed, OTHER_KEY)
@@ -1098,9 +1100,10 @@ def normal_json(value):
     return "{" + ",".join(f"{quoted(name)}:{normal_json(value[name])}" for name in names) + "}"
 
 
-def bytes_in_hex(given):
+def named_bytes(given):
     found = re.fullmatch(r'\{"hex":"((?:[0-9a-f]{2})*)"\}', given)
-    return found and bytes.fromhex(found[1])
+    listed = re.fullmatch(r'\{"base64":"([^"]*)"\}', given)
+    return bytes.fromhex(found[1]) if found else listed and attempt(from_base64, listed[1])
 
 
 def encoded(value, form):
@@ -1116,12 +1119,12 @@ def encoded(value, form):
             return struct.pack("<Q", whole)
         return bytes([128 + len(digits), *digits] if whole >= 0 else [127 - len(digits), *(255 - d for d in digits)])
     is_text = form == "text" or (form is None and isinstance(value, str))
-    return text(value).encode() if is_text else bytes(bytes_in_hex(normal_json(value)))
+    return text(value).encode() if is_text else bytes(named_bytes(normal_json(value)))
 
 
 def key_bytes(given, codec):
-    if codec in (None, "bytes") and bytes_in_hex(given) is not None:
-        return bytes_in_hex(given)
+    if codec in (None, "bytes") and named_bytes(given) is not None:
+        return named_bytes(given)
     if codec in (None, "plain") or (codec == "text" and not re.fullmatch('".*"', given, re.S)):
         return given.encode()
     if codec == "bytes":
@@ -1138,6 +1141,7 @@ def prefix_bytes(given, codec):
         if any(stands_for(each, codec, "key", each.encode()) for each in wholes):
             return given.encode()
         need(given[0] != "[", "no longer key begins so")
+        return key_bytes(given, codec)[:-1]
     if not isinstance(codec, list):
         return key_bytes(given, codec)
     if not given.lstrip(BLANKS).startswith("["):
@@ -1207,7 +1211,7 @@ def reading_of(facts, part, is_empty, row=None):
 
 def asked_bytes(reading, given):
     is_key = reading.codecs and all(each in ("plain", "text", "json") for each in reading.codecs)
-    return None if is_key else bytes_in_hex(given)
+    return None if is_key else named_bytes(given)
 
 
 def fits(reading, given):
@@ -1216,7 +1220,7 @@ def fits(reading, given):
         return asked_bytes(reading, given) == data
     if not forms and given and not looks_like_text(data, None):
         return True  # A map that never had an entry lacks every key.
-    if not reading.is_empty and "json" in forms and given.encode() == data:
+    if reading.part == "key" and not reading.is_empty and "json" in forms and given.encode() == data:
         return True
     return any(stands_for(given, each, reading.part, data) for each in forms or ["plain", "json"])
 
@@ -1775,6 +1779,8 @@ def title_of(facts, limits, accepted):
     if hasattr(facts, "reading") and (facts.map != "records" or facts.keyCodecs == []):
         title = f"The file about the map {quoted(facts.map)} is genuine"
         title += ", and that map never had an entry" if facts.keyCodecs == [] else ""
+    if facts.kind == "proof" and facts.reading.is_empty and facts.keyCodecs:
+        title += f", and covers only the time in which the keys had the codec {quoted(facts.keyCodecs[-1])}"
     if limits:
         title += ", but leaves something open"
     elif getattr(facts, "may_omit_recoveries", False):

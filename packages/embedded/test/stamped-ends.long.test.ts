@@ -30,7 +30,7 @@ test("an old copy gets no time stamp for its end, and an absent key and a quiet 
   await first.put("a", 1);
   await first.close();
   const [{ size }] = await listTimestamps(log);
-  await cp(folder, `${folder}-copy`, { recursive: true });
+  for (const name of ["copy", "stale"]) await cp(folder, `${folder}-${name}`, { recursive: true });
   const ledger = await opened(folder, options);
   await ledger.put("a", 2);
   const to = new Date(Date.now() + 1);
@@ -50,6 +50,11 @@ test("an old copy gets no time stamp for its end, and an absent key and a quiet 
       title: expect.stringMatching(/1 change.*, but only what it shows has time stamps/),
     });
   expect(heard).toEqual(Array(2).fill(expect.stringContaining("will not pass")));
+
+  const stale = (await (await opened(`${folder}-stale`, options)).proof("a")).proof;
+  const demands = { serviceCertificate: ledger.serviceCertificate, timestamps: { authority: real } };
+  expect((await verify(stale, demands)).result).toBe("proven");
+  expect((await verify(stale, { ...demands, asked: { at: to.getTime() } })).result).toBe("limited");
 
   // The copy gets a time stamp for its statement, nine days later.
   const authority = (token, note) => {

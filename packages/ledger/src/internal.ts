@@ -5,6 +5,13 @@ export { EarlierChunk } from "./chunks/earlier-chunk.js";
 export { holding } from "./chunks/ledger-source.js";
 export { MIGRATIONS_TABLE, PRESENT_CODECS_TABLE } from "./entry/key-codecs.js";
 export { isDamageNoted, noteDamage } from "./files/damage-note.js";
-export { findKeyCodecs, type KnownMap } from "./prove/find-codecs.js";
-export { type CodecNeed, encodeTyped, needOfKey, needOfPrefix } from "./prove/named-codecs.js";
+export { findKeyCodecs, type KnownMap, presentKeyCodec } from "./prove/find-codecs.js";
+export {
+  type CodecNeed,
+  encodeTyped,
+  misleadsAsText,
+  needOfKey,
+  needOfPrefix,
+  withLaterCodec,
+} from "./prove/named-codecs.js";
 export { SNAPSHOT_RANKING, snapshotStepsInParts } from "./snapshot/encode-snapshot.js";

@@ -55,6 +55,26 @@ test.each(["2026", '{"id":7', '["ada"]'])("%s is no prefix of JSON, because it w
   expect(typedBytes(text, "json", "prefix")).toBeUndefined();
 });
 
+test("a whole text is a prefix of longer ones in JSON, and bytes may be typed as a list shows them", () => {
+  expect(typedBytes('"ab"', "json", "prefix")).toEqual(utf8('"ab'));
+  expect(typedBytes('{"base64":"MDc="}', "bytes", "key")).toEqual(utf8("07"));
+});
+
+test("version 1 is refused for bytes that it would show as other ones", () => {
+  const { service, change } = shop();
+  change((tx) => tx.map(orders(rawBytes)).put(utf8("07"), 1));
+  expect(["07", "zz"].map((key) => service.get(`/orders/history?proof=true&key=${key}`).status)).toEqual([400, 200]);
+});
+
+test("a key in today's form is not absent at a time when it had another one", async () => {
+  const { change, check } = shop();
+  const at = change((tx) => tx.map(orders(utf8Text)).put("abc", 1));
+  change((tx) => tx.map(orders(value)).put("x", 1));
+  const asked = { map: "orders", key: '"abc"' };
+  expect((await check(`key=%22abc%22&at=${at}`, asked)).result).toBe("limited");
+  expect((await check("key=%22abc%22", asked)).title).toContain("for as long as the keys had the codec json");
+});
+
 test("a map that never had an entry says so, and needs its name", async () => {
   const { check } = shop();
   expect((await check("key=7", { key: "7" })).reason).toContain("name it too");

@@ -83,7 +83,10 @@ function filesOf(ledger: StampedLedger, way: "plain" | "recorded"): Evidence[] {
     ],
     ...(isRecorded && {
       "a state": ledger.statePages("records", hour(3)),
-      "a state with a prefix and callers": [...callers, ...ledger.statePages("records", hour(7), "a")],
+      "a state with a prefix and callers": [
+        ...callers,
+        ...withCodecs(ledger, () => ledger.statePages("records", hour(7), "a")),
+      ],
     }),
   };
   return [proofs, files].flatMap((each) =>
@@ -127,4 +130,12 @@ export function identitiesUntil(last: string): string {
   const signature = suite.sign(service.keyPair.privateKey, utf8(`${format}\n${current}\n${id} ${last} new-key\n`));
   const former = [{ id, last, endedBy: "new-key", key: base64(key) }];
   return JSON.stringify({ format, service: current, former, signature: base64(signature) });
+}
+
+/** The other files keep the version of release 0.4.0. */
+function withCodecs(ledger, make) {
+  ledger.keyCodecs = ["plain"];
+  const pages = make();
+  ledger.keyCodecs = undefined;
+  return pages;
 }

@@ -130,7 +130,10 @@ async function checkBundle(
 
 /** Compares a genuine file with the reader's demands. */
 async function judge(found: Found, salt: Uint8Array | undefined, checks: Checks): Promise<Verdict> {
-  const { finding, anchors: { checkpoint, hasTimestamps, dated } = {} } = found;
+  const { finding, anchors: { checkpoint, hasTimestamps, dated: own } = {} } = found;
+  // A reader who names a time also asks that the key had no later change until then.
+  const isEndOpen = own?.end?.type === "write" && typeof checks.asked?.at === "number";
+  const dated = isEndOpen ? { ...own, end: { type: "unrecorded" } as const } : own;
   // The first signature under a checkpoint is that of its log.
   const hasWitnesses = checkpoint !== undefined && (!hasTimestamps || checkpoint.split("\n\u2014 ").length > 2);
   requireAsked(finding, checks.asked);

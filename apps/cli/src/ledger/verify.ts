@@ -135,7 +135,10 @@ export function refusal({ at, code, message }: LedgerRefused): string {
   if (at.file.startsWith("snapshot_")) return `${at.file} is bad: ${code}: ${message}`;
   const where = at.file === "" ? "the directory" : `entry ${at.seqno} (${at.file}, offset ${at.offset})`;
   const crash = ". A crash can leave such an end. For a node, `sealane recover --dry-run` checks the entries before it";
-  return `${where} is bad: ${code}: ${message}${code === "unfinished" ? crash : ""}`;
+  const stale =
+    ". Secrets from before a restore or a new secret give this too, so run `sealane ledger recover-secrets` again";
+  const hints: Partial<Record<typeof code, string>> = { unfinished: crash, "bad-tag": stale };
+  return `${where} is bad: ${code}: ${message}${hints[code] ?? ""}`;
 }
 
 /** The id of the service that signed last. Users compare it with the id that they expect. */

@@ -132,7 +132,8 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
 function warnOfLacks(io: Io, { isStamped, isBacked, lateness }: ChosenTimestamps, { policy }: WitnessFlags): void {
   if (lateness !== undefined) io.warnLine(`sealane: the file ${lateness}.`);
   if (isStamped && isBacked) return;
-  let advice = "Add --wait 2h, which records a statement and waits for the log's next time stamp";
+  let advice =
+    "Add --wait 2h, which records a statement and waits until your program or `sealane checkpoint publish` gets the next time stamp";
   if (policy !== undefined) advice = "Check the publisher's time-stamp authority";
   io.warnLine(`sealane: no time stamp covers the end of this file, so it will not pass --timestamp-ca. ${advice}.`);
 }

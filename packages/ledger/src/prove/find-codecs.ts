@@ -44,11 +44,15 @@ export function* findKeyCodecs(known: KnownMap, from?: Moment, to?: Moment): Mak
   const migrations = known.migrations.filter(({ first, last }) => first <= end && last > start);
   let codecs: readonly KeyCodec[] = [];
   for (const at of new Set([start, ...migrations.map(({ first }) => first - 1), end].sort((a, b) => a - b))) {
-    const codec = at >= present.since.seqno ? keyCodecOf(present.codecs) : yield* codecAt(map, at, present.since.seqno);
+    const codec = at >= present.since.seqno ? presentKeyCodec(known) : yield* codecAt(map, at, present.since.seqno);
     if (codec !== undefined) codecs = withCodec(codecs, codec);
   }
   // Before its first write, a map lacks every key under any codec.
-  return codecs.length > 0 ? codecs : [keyCodecOf(present.codecs)];
+  return codecs.length > 0 ? codecs : [presentKeyCodec(known)];
+}
+
+export function presentKeyCodec({ present }: KnownMap): KeyCodec {
+  return keyCodecOf(present?.codecs);
 }
 
 /** @returns The last entry up to a moment. Undefined if that cannot be read. */

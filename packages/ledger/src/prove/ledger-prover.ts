@@ -22,7 +22,7 @@ import { verifiedEntries } from "../verify/verify-ledger.js";
 import { receiptOf } from "./build-receipt.js";
 import { type ExportQuestion, makeExportPage } from "./make-export.js";
 import { makeKeyProof } from "./make-proof.js";
-import { encodeTyped, needOfKey, needOfPrefix } from "./named-codecs.js";
+import { encodeTyped, needOfKey, needOfPrefix, withLaterCodec } from "./named-codecs.js";
 import type { KeylessProver, Making } from "./page-maker.js";
 
 /** A page reads in order, and looks at one signature for each level of the tree. */
@@ -96,7 +96,7 @@ export async function proveKey(
     throw new LedgerError("not-found", "the entries of that time are from a release that kept no times");
   const isLate = at !== undefined && "time" in at && at.time > found.time;
   const [change, next] = [await reader.entry(survey.change), await reader.entry(survey.next)];
-  const { keyCodecs } = needOfKey(map, key, change, codecsIn(survey));
+  const { keyCodecs } = needOfKey(map, key, change, codecsFor(key, survey, "key"));
   const question = { map, key, at: isLate ? undefined : at, change, next, recoveries, keyCodecs };
   return { ...found, made: await reader.run(makeKeyProof(prover, question)) };
 }
@@ -118,7 +118,7 @@ export async function provePeriod(
   const { survey, prover, reader, ...found } = await surveyOf(source, { map, since, at }, options);
   const { lastChange, firstStamp, recoveries } = survey;
   const prefix = bytesOf(period.prefix, survey, "prefix");
-  const { keyCodecs } = needOfPrefix(map, prefix, codecsIn(survey));
+  const { keyCodecs } = needOfPrefix(map, prefix, codecsFor(prefix, survey, "prefix"));
   const question = {
     map,
     prefix,
@@ -143,6 +143,10 @@ export async function provePeriod(
 /** Before its first write, a map lacks every key under any codec. */
 function codecsIn({ codecs, lastCodecs }: Survey): readonly KeyCodec[] {
   return codecs.length > 0 ? codecs : lastCodecs;
+}
+
+function codecsFor(bytes: Uint8Array, survey: Survey, part: "key" | "prefix"): readonly KeyCodec[] {
+  return withLaterCodec(bytes, codecsIn(survey), survey.lastCodecs.at(-1) ?? null, part);
 }
 
 function bytesOf(given: Uint8Array | string, survey: Survey, part: "key" | "prefix"): Uint8Array {

@@ -53,6 +53,26 @@ export function encodeTyped(text: string, codecs: Codecs, part: KeyPart): Uint8A
   return all.findLast(Boolean) ?? `The keys of this map had the codec ${codecsText(codecs)} at that time. ${advice}`;
 }
 
+/**
+ * Somebody who copies `"abc"` from today's list, and asks for a time when the key was the text abc,
+ * must not hear that it was absent. So today's codec counts for a text that looks like its keys.
+ */
+export function withLaterCodec(bytes: Uint8Array, codecs: Codecs, today: KeyCodec, part: KeyPart): Codecs {
+  const text = new TextDecoder().decode(bytes);
+  const wasText = codecs.length > 0 && codecs.every(isText) && today !== null && !isText(today);
+  return wasText && /^["[{]/.test(text) && typedBytes(text, today, part) ? [...codecs, today] : codecs;
+}
+
+/** Version 1 shows any key as text. The bytes of the text 07 would so pass for the byte 07. */
+export function misleadsAsText(bytes: Uint8Array, codecs: Codecs, part: KeyPart): boolean {
+  const text = new TextDecoder().decode(bytes);
+  return codecs.some((codec) => codec === "bytes" && !equalBytes(typedBytes(text, codec, part) ?? bytes, bytes));
+}
+
+function isText(codec: KeyCodec): boolean {
+  return codec === "plain" || codec === "text";
+}
+
 function isMixed(bytes: Uint8Array, codecs: Codecs, part: KeyPart): boolean {
   return !codecs.includes(null) && doubtOf(bytes, codecs, part) === "mixed";
 }

@@ -37,16 +37,19 @@ export function keyWords(facts: PagedFacts, asked: Asked = {}): KeyWords {
     return { ...words, inMap, parts: [limit("Nothing had ever been written to this map. Check its name.")] };
   }
   if (reading.doubt === "foreign") {
-    const parts = [limit(`${had}, which never writes these bytes. Ask for a file about the ${part} in that form.`)];
+    const parts = [limit(`${had}, which never writes these bytes. Ask for a file that is made with --map.`)];
     return { ...words, doubt: ", but the keys of that map had another form", parts };
   }
   if (reading.doubt === undefined || askedBytes(reading, asked[part]) !== undefined) {
     const isTelling = isEmpty && !isWholeMap && facts.keyCodecs !== undefined && !codecs.includes(null);
-    return { ...words, parts: isTelling ? [holds(`${had}. ${EARLIER_FORM}`)] : [] };
+    if (!isTelling) return { ...words, parts: [] };
+    // An absent key may have existed under an earlier codec.
+    const inMap = `${words.inMap}${part === "key" ? `, for as long as the keys had the codec ${codecsText(codecs)}` : ""}`;
+    return { ...words, inMap, parts: [holds(`${had}. ${EARLIER_FORM}`)] };
   }
   const advice =
     reading.doubt === "mixed"
-      ? `${had}. Ask for the whole map, or for a time that has only one codec.`
+      ? `The keys of this map have had the codecs ${codecsText(codecs)}. Ask for the whole map, or for a time with one codec and the ${part} as it was then.`
       : `The file does not name the codec of this map's keys. A new file or a check against the service can name a built-in one. If you know the bytes of your ${part}, ask for them as {"hex":"…"}.`;
   return { ...words, doubt: `, but this ${part} may have had another form`, parts: [limit(advice)] };
 }

@@ -4,7 +4,7 @@ import { decoded } from "../proof/decoded.js";
 import { quoted, visibleText } from "../visible-text.js";
 import { codecsText } from "./key-codec.js";
 import type { Reading } from "./reading.js";
-import { bytesInHex, standsFor, typedText } from "./typed-key.js";
+import { namedBytes, standsFor, typedText } from "./typed-key.js";
 
 /** @returns Why the file is about another one. Undefined if it fits. */
 export function keyDifference(reading: Reading, asked: string | Uint8Array): string | undefined {
@@ -16,7 +16,7 @@ export function keyDifference(reading: Reading, asked: string | Uint8Array): str
   const difference = `its ${part} is ${keyText(reading)}, but you asked for ${wanted}`;
   if (asked.length === 0 || bytes.length === 0 || codecs.every((codec) => codec === "plain")) return difference;
   if (!codecs.includes(null)) return `${difference}. The keys of that map had the codec ${codecsText(codecs)} then`;
-  return `${difference}. The file does not say which codec the keys of that map had`;
+  return `${difference}. The file does not say which codec the keys of that map had. Check it with --with, or ask for one of the current format`;
 }
 
 /** @returns The bytes, if the reader has named them and so needs no codec. */
@@ -24,7 +24,7 @@ export function askedBytes({ codecs }: Reading, asked: string | Uint8Array | und
   if (typeof asked !== "string") return asked;
   // Under these codecs, that text is a key of its own.
   const isKey = codecs.length > 0 && codecs.every((codec) => codec === "plain" || codec === "text" || codec === "json");
-  return isKey ? undefined : bytesInHex(asked);
+  return isKey ? undefined : namedBytes(asked);
 }
 
 /** Names a key or a prefix inside a sentence. Only text has quotes around it. */
@@ -43,6 +43,6 @@ function fits(reading: Reading, asked: string | Uint8Array): boolean {
   if (codecs.length === 0)
     return (asked !== "" && decoded(bytes).type === "hex") || fits({ ...reading, codecs: ["plain", "json"] }, asked);
   // A key that the file shows may spell a number in its own way.
-  if (!isEmpty && codecs.includes("json") && equalBytes(utf8(asked), bytes)) return true;
+  if (part === "key" && !isEmpty && codecs.includes("json") && equalBytes(utf8(asked), bytes)) return true;
   return codecs.some((codec) => standsFor(asked, codec, part, bytes));
 }

@@ -2,7 +2,7 @@
  * Turns a key or a prefix that somebody has typed into the bytes that a codec writes, and back
  * (docs/spec/proofs.md §5.9). Under one codec, a text stands for only one string of bytes.
  */
-import { type CodecForm, equalBytes, fromHex, hex, utf8, WireError } from "@sealane/wire";
+import { type CodecForm, equalBytes, fromBase64, fromHex, hex, utf8, WireError } from "@sealane/wire";
 import { decoded, INTEGER_ZERO, partsOf } from "../proof/decoded.js";
 import type { KeyCodec } from "./key-codec.js";
 import { normalItems, normalJson } from "./typed-json.js";
@@ -10,6 +10,7 @@ import { normalItems, normalJson } from "./typed-json.js";
 export type KeyPart = "key" | "prefix";
 
 const IN_HEX = /^\{"hex":"((?:[0-9a-f]{2})*)"\}$/;
+const IN_BASE64 = /^\{"base64":"([^"]*)"\}$/;
 /** A prefix of JSON counts if one of these makes a value of it. */
 const JSON_ENDINGS = ['"', "]", '"]', "0]"];
 
@@ -41,17 +42,23 @@ export function standsFor(text: string, codec: KeyCodec, part: KeyPart, bytes: U
   return own !== undefined && equalBytes(own, bytes);
 }
 
-/** Reads `{"hex":"00ff"}`. @returns undefined for any other text. */
-export function bytesInHex(text: string): Uint8Array | undefined {
+/** Reads `{"hex":"00ff"}` or `{"base64":"AP8="}`. @returns undefined for any other text. */
+export function namedBytes(text: string): Uint8Array | undefined {
   const digits = IN_HEX.exec(text)?.[1];
-  return digits === undefined ? undefined : fromHex(digits);
+  if (digits !== undefined) return fromHex(digits);
+  const listed = IN_BASE64.exec(text)?.[1];
+  try {
+    return listed === undefined ? undefined : fromBase64(listed);
+  } catch {
+    return undefined;
+  }
 }
 
 function keyBytes(text: string, codec: KeyCodec): Uint8Array {
-  if (codec === null) return bytesInHex(text) ?? utf8(text);
+  if (codec === null) return namedBytes(text) ?? utf8(text);
   // Lists put a text in quotes if it looks like another value.
   if (codec === "plain" || (codec === "text" && !/^".*"$/s.test(text))) return utf8(text);
-  if (codec === "bytes") return bytesInHex(text) ?? fromHex(text.toLowerCase().replace(/^0x/, ""));
+  if (codec === "bytes") return namedBytes(text) ?? fromHex(text.toLowerCase().replace(/^0x/, ""));
   return encoded(normalJson(text), codec);
 }
 
@@ -63,6 +70,7 @@ function prefixBytes(text: string, codec: KeyCodec): Uint8Array {
     if (JSON_ENDINGS.some((end) => standsFor(text + end, codec, "key", utf8(text + end)))) return utf8(text);
     // The bytes of ["ada",2026] do not begin with those of ["ada"].
     if (text.startsWith("[")) throw noKey();
+    return keyBytes(text, codec).subarray(0, -1); // A longer text has no quote there.
   }
   if (codec === null || typeof codec === "string") return keyBytes(text, codec);
   if (codec[0] !== undefined && !/^\s*\[/.test(text)) return joined([prefixBytes(text, codec[0])]).subarray(0, -2);
@@ -79,7 +87,7 @@ function encoded(json: string, form: CodecForm | null): Uint8Array {
   }
   const value: unknown = JSON.parse(json);
   if (typeof value === "string" && form !== "bytes" && !/\p{Surrogate}/u.test(value)) return utf8(value);
-  const bytes = form === "text" ? undefined : bytesInHex(json);
+  const bytes = form === "text" ? undefined : namedBytes(json);
   if (bytes === undefined) throw noKey();
   return bytes;
 }

@@ -59,7 +59,10 @@ export async function confirmProof(facts: ProofFacts, reference: Reference | und
     );
   }
   const isReached = answer.next !== undefined || "txId" in at || at.time <= answer.issuedAt;
-  return isReached ? confirmed(facts, reference, answer) : endsEarly(facts, reference, answer);
+  // A proof of version 1 lacks the codecs of its change.
+  const codecs = answer.change?.codecs;
+  const whole = change && codecs ? { ...facts, change: { ...change, codecs } } : facts;
+  return isReached ? confirmed(whole, reference, answer) : endsEarly(whole, reference, answer);
 }
 
 /**

@@ -9,8 +9,11 @@ import {
   encodeTyped,
   findKeyCodecs,
   type KnownMap,
+  misleadsAsText,
   needOfKey,
   needOfPrefix,
+  presentKeyCodec,
+  withLaterCodec,
 } from "@sealane/ledger/internal";
 import { presentCodecs } from "../../../app/codec-records.js";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
@@ -36,8 +39,8 @@ export function* keySubject(
 ): Search<KeyQuestion> {
   const { committed } = known;
   const typed = namesCodecs === true ? query.key : undefined;
-  const codecs = yield* findKeyCodecs(known, from, at);
-  const key = typed === undefined ? given : orRefuse(encodeTyped(typed, codecs, "key"));
+  const found = yield* findKeyCodecs(known, from, at);
+  const { bytes: key, codecs } = encoded(typed ?? given, "key", found, known, query);
   // The ledger may have moved on during that search, and the proof is about the commit before it.
   const end = at === undefined || ("time" in at && at.time >= known.lastTime) ? { txId: committed } : at;
   const { change, next } = yield* around(trailIn(asking.past, { map, key }), end, true);
@@ -55,9 +58,9 @@ export function* prefixSubject(
 ): Search<Pick<ExportQuestion, "map" | "prefix" | "keyCodecs" | "lastChange" | "firstStamp">> {
   const isState = "time" in time;
   const [from, to] = isState ? [time, time] : [{ time: time.since - 1 }, { time: time.until - 1 }];
-  const codecs = given.length === 0 && known.lastChange > 0 ? [null] : yield* findKeyCodecs(known, from, to);
+  const found = given.length === 0 && known.lastChange > 0 ? [null] : yield* findKeyCodecs(known, from, to);
   const typed = namesCodecs === true ? query.prefix : undefined;
-  const prefix = typed === undefined ? given : orRefuse(encodeTyped(typed, codecs, "prefix"));
+  const { bytes: prefix, codecs } = encoded(typed ?? given, "prefix", found, known, query);
   // Only the version with codecs tells a reader that a state names every earlier recovery.
   const need = { ...needOfPrefix(map, prefix, codecs), ...(isState && { keyCodecs: codecs }) };
   const keyCodecs = named(need, mayName(asking, query, isState || isTrue(query, "record")));
@@ -71,16 +74,28 @@ function mayName({ parts }: Asking, query: Query, isRecorded: boolean): boolean 
 
 function named({ keyCodecs, wouldMislead }: CodecNeed, isAllowed: boolean): Codecs {
   if (isAllowed) return keyCodecs;
-  if (!wouldMislead) return undefined;
-  throw malformed(
+  if (wouldMislead) throw needsCodecs();
+  return undefined;
+}
+
+function needsCodecs(): Error {
+  return malformed(
     "The keys of this map had another codec at that time than a reader of this proof would assume. " +
       'Upgrade the client and all nodes, or add the parameter "proofVersion=3".',
   );
 }
 
-function orRefuse(encoded: Uint8Array | string): Uint8Array {
-  if (typeof encoded === "string") throw malformed(encoded);
-  return encoded;
+function encoded(
+  given: Uint8Array | string,
+  part: "key" | "prefix",
+  codecs: NonNullable<Codecs>,
+  known: KnownMap,
+  { proofVersion = "1" }: Query,
+): { readonly bytes: Uint8Array; readonly codecs: NonNullable<Codecs> } {
+  const bytes = typeof given === "string" ? encodeTyped(given, codecs, part) : given;
+  if (typeof bytes === "string") throw malformed(bytes);
+  if (proofVersion === "1" && misleadsAsText(bytes, codecs, part)) throw needsCodecs();
+  return { bytes, codecs: withLaterCodec(bytes, codecs, presentKeyCodec(known), part) };
 }
 
 function knownMap({ parts: { log } }: Asking, map: string): KnownMap {
