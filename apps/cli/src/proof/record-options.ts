@@ -78,7 +78,8 @@ export function recordFlagsOf(command: Command): RecordFlags {
   if (policy === undefined || !isTyped("policy")) {
     const stamping = timestampFlagsOf(command);
     const awaitsStamp = isTyped("wait");
-    if (awaitsStamp && stamping === undefined) throw usageError("--wait needs --checkpoints on the command line");
+    if (awaitsStamp && stamping === undefined)
+      throw usageError("--wait needs --policy or --checkpoints on the command line");
     return {
       record: record || awaitsStamp,
       callers,

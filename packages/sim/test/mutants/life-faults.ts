@@ -44,7 +44,7 @@ export const LIFE_FAULTS: readonly Fault[] = [
   ]),
   fault("export not confirmed", "an export of a former key is not confirmed whole", [
     "verify/src/proof/export-check",
-    "...vouched }, this.#options.reference)",
-    "...vouched }, undefined)",
+    "confirmExport(facts, this.#options.reference)",
+    "confirmExport(facts, undefined)",
   ]),
 ];
