@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "b4a77960e5bfb3b91ef15822dd8429817beb25ea61fad4baa719ec6efd2e2e43",  # this release
+    "d0fece75b529dfe79b43d8fb21e1211867f4457024ddf192369fb20e31cbde44",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1156,7 +1156,7 @@ def stands_for(given, codec, part, data):
 def typed_text(data, codec, part):
     """Returns what a reader types for these bytes, or None if the codec would not write them."""
     own = decoded(data, "text")["text"]
-    candidates = [own, quoted(own), decoded(data, codec)["text"]]
+    candidates = [own, quoted(own) if codec == "text" else own, decoded(data, codec)["text"]]
     if codec == "bytes":
         candidates = [f"0x{data.hex()}"]
     elif isinstance(codec, list) and codec:

@@ -75,6 +75,10 @@ test("a key in today's form is not absent at a time when it had another one", as
   expect((await check("key=%22abc%22", asked)).title).toContain("for as long as the keys had the codec json");
 });
 
+test("the text of a list is no prefix of a tuple", () => {
+  expect(typedText(utf8('["ada"]'), ["text", "integer"], "prefix")).toBeUndefined();
+});
+
 test("a map that never had an entry says so, and needs its name", async () => {
   const { check } = shop();
   expect((await check("key=7", { key: "7" })).reason).toContain("name it too");

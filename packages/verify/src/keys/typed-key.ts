@@ -27,7 +27,8 @@ export function typedBytes(text: string, codec: KeyCodec, part: KeyPart): Uint8A
 /** @returns What a reader types for these bytes. Undefined if the codec would not write them. */
 export function typedText(bytes: Uint8Array, codec: KeyCodec, part: KeyPart): string | undefined {
   const { text } = decoded(bytes, "text");
-  const candidates = [text, JSON.stringify(text)];
+  // In a tuple, a first part with the text ["ada"] must not pass for that list of parts.
+  const candidates = codec === "text" ? [text, JSON.stringify(text)] : [text];
   if (codec === "bytes") candidates.unshift(`0x${hex(bytes)}`);
   else if (codec === "integer" || codec === "u64") candidates.push(decoded(bytes, codec).text);
   else if (codec !== null && typeof codec !== "string") {
