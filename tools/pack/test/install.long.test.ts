@@ -15,6 +15,8 @@ import { TOOLS, testUsersTools } from "./users-tools.js";
 
 /** Downloads can take long, and so does everything on a busy machine. */
 const TIMEOUT_MS = 1_200_000;
+/** A step of the image ends before its hook does, so that the failure shows where it stood. */
+const RUN_MS_MAX = TIMEOUT_MS - 120_000;
 /** How long the browser waits for something on the page. */
 const WAIT = { timeout: 300_000 };
 const { version, exports = {}, bin = {} } = readManifest(ROOT);
@@ -204,7 +206,8 @@ async function buildImage(context: string, dir: string, env: NodeJS.ProcessEnv):
     } else if (word === "COPY") {
       await cp(join(context, first), join(cwd, second), { recursive: true });
     } else if (word === "RUN") {
-      await sh((isRoot ? "" : "chown() { :; }; ") + rest.replaceAll(" /", ` ${image.root}/`), { cwd, env });
+      const shell = { cwd, env: { ...env, npm_config_loglevel: "http" }, timeout: RUN_MS_MAX };
+      await sh((isRoot ? "" : "chown() { :; }; ") + rest.replaceAll(" /", ` ${image.root}/`), shell);
     } else if (word === "USER" && isRoot) {
       const [uid, gid] = first.split(":").map(Number);
       image = { ...image, user: { uid, gid } };

@@ -22,7 +22,8 @@ const ENV = {
     .join(delimiter),
   NO_COLOR: "1",
   ...{ npm_config_yes: "true", npm_config_audit: "false", npm_config_fund: "false" },
-  ...{ npm_config_fetch_retries: "5", npm_config_fetch_timeout: "600000", npm_config_update_notifier: "false" },
+  // A stalled download must be tried again long before its test ends.
+  ...{ npm_config_fetch_retries: "5", npm_config_fetch_timeout: "90000", npm_config_update_notifier: "false" },
   npm_config_allow_git: "all", // for npm 12
 };
 
@@ -31,6 +32,8 @@ export interface Shell {
   readonly env?: NodeJS.ProcessEnv;
   readonly uid?: number;
   readonly gid?: number;
+  /** After this many ms, the line fails with what it has printed. */
+  readonly timeout?: number;
 }
 
 /** Runs a line of the shell, and returns what it prints. */
