@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "d0fece75b529dfe79b43d8fb21e1211867f4457024ddf192369fb20e31cbde44",  # this release
+    "efbf6cd8060e6b4e5769f913d46ab75b9ec222c93f8801ffef982bb43743b5e8",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1019,6 +1019,7 @@ DOUBTS = {
     "mixed": "The keys of this map had several codecs in that time, so the same key may have had another form.",
     "unknown": "The file does not name the codec of this map's keys, so your key may have had another form.",
 }
+SHOWN_ESCAPE = re.compile(r"\\u(?!00[2-6]|007[0-9a-e])[0-9a-f]{4}")
 NUMBER = re.compile(r"(?!-0$|-?0\.0{6})-?\d+(\.\d*[1-9])?"
                     r"|-?[1-9](\.\d*[1-9])?e(-([7-9]|[1-9]\d+)|\+(2[1-9]|[3-9]\d|[1-9]\d\d))")
 
@@ -1220,6 +1221,10 @@ def fits(reading, given):
         return asked_bytes(reading, given) == data
     if not forms and given and not looks_like_text(data, None):
         return True  # A map that never had an entry lacks every key.
+    # A reader may have copied the escape of a hidden character. The absence of its six letters is no answer.
+    literal, is_text = given.replace("\\u005c", "\\"), not forms or "text" in map(first_codec, forms)
+    if reading.is_empty and is_text and SHOWN_ESCAPE.search(literal) and literal.encode() == data:
+        return literal != given
     if reading.part == "key" and not reading.is_empty and "json" in forms and given.encode() == data:
         return True
     return any(stands_for(given, each, reading.part, data) for each in forms or ["plain", "json"])
@@ -1704,6 +1709,9 @@ def mishap_of(stream, error):
         (rb'"(\{[\s\\nrt]*\\"|<!doctype html)', f"its text is in quotes, as JSON.stringify writes it. {original}"),
         (rb'\{.*"proof"\s*:\s*"\{\\"format\\":\\"sealane',
          f'this is the whole result of proof(). {original}, which is the text of its member "proof"'),
+        (rb'\{\s*"error"\s*:\s*\{', "this is an error that a node has answered with. Read it, and ask for the file again"),
+        (rb'\{\s*"format"\s*:\s*"sealane/(export|state)/',
+         "this is a single page of a period or a state. Ask for the whole file"),
     ):
         if re.match(pattern, start, re.IGNORECASE | re.DOTALL | re.MULTILINE):
             return mishap

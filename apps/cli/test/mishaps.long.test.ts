@@ -49,6 +49,8 @@ const MISHAPS = Object.entries({
   "76-proof.json": /wrapped.*original/,
   "text.json": /JSON\.stringify.*original/,
   "object.json": /result of proof\(\).*original/,
+  "error.json": /an error that a node has answered with/,
+  "page.json": /single page.*whole file/,
 });
 
 const dir = mkdtempSync(join(tmpdir(), "sealane-mishaps-"));
@@ -91,6 +93,8 @@ beforeAll(async () => {
   save("76-proof.json", wrapped(result.proof, 76));
   const report = readFileSync(at("report.html"), "utf8");
   for (const width of [76, 998]) save(`${width}-report.html`, wrapped(report, width));
+  save("error.json", JSON.stringify({ error: { code: "forbidden", message: "This needs a role." } }));
+  save("page.json", /^\{"format":"sealane\/export.*/m.exec(report)[0]);
   save("report.gz", gzipSync(report));
   execFileSync(python, ["-c", MAILER], { cwd: dir });
 
@@ -121,6 +125,11 @@ test.each(MISHAPS)("the command, the library and the page for receipts say what 
   await page.locator("#files").setInputFiles(at(name));
   await page.locator(".bad", { hasText: words }).waitFor();
   expect(await page.locator("sealane-receipt").getAttribute("service")).toBeNull();
+});
+
+test("an archive that is larger than any proof gets its name too", async () => {
+  save("large.gz", gzipSync(Buffer.alloc(65 * 2 ** 20), { level: 0 }));
+  expect(await command("large.gz")).toMatchObject({ code: 1, err: expect.stringContaining("Unpack it") });
 });
 
 test("the verifier in Python says the same", () => {

@@ -75,6 +75,16 @@ test("a key in today's form is not absent at a time when it had another one", as
   expect((await check("key=%22abc%22", asked)).title).toContain("for as long as the keys had the codec json");
 });
 
+test("a key that was copied with the escape of a hidden character does not pass as absent", async () => {
+  const { change, check } = shop();
+  change((tx) => tx.map(orders(utf8Text)).put("a\u200bb", 1));
+  const spelled = (key) => check("key=a%5Cu200bb&record=true", { map: "orders", key });
+  expect((await spelled("a\\u200bb")).reason).toContain("Type the hidden character itself");
+  expect((await spelled("a\\u005cu200bb")).result).toBe("proven");
+  change((tx) => tx.map(orders(utf8Text)).put("a\\u200bb", 1));
+  expect((await spelled("a\\u200bb")).result).toBe("proven");
+});
+
 test("the text of a list is no prefix of a tuple", () => {
   expect(typedText(utf8('["ada"]'), ["text", "integer"], "prefix")).toBeUndefined();
 });

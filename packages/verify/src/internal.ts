@@ -4,7 +4,7 @@ export { describeFinding } from "./describe/describe.js";
 export { TIMESTAMPS_UNCHECKED, timestampProblems } from "./describe/timestamps.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";
 export { doubtOf, readingOf, type ShownChange } from "./keys/reading.js";
-export { type KeyPart, typedBytes } from "./keys/typed-key.js";
+export { type KeyPart, namedBytes, typedBytes } from "./keys/typed-key.js";
 export { mishapOf } from "./kinds.js";
 export { unansweredOf } from "./level.js";
 export { formatWithCodecs } from "./proof/document.js";

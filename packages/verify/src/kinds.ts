@@ -107,7 +107,8 @@ export async function identifyChunks(chunks: AsyncIterator<Uint8Array>): Promise
     length += next.value.length;
     if (isHeadNew && isAuditFile(concatBytes(...read)))
       return { kind: "audit-file", content: chunksOf(concatBytes(...read), chunks) };
-    if (length > PROOF_BYTES_MAX) throw new ReceiptError("too-large", "this is too long for a proof");
+    if (length > PROOF_BYTES_MAX)
+      throw mishapOfUnknown(read[0] ?? "") ?? new ReceiptError("too-large", "this is too long for a proof");
   }
   const whole = new Uint8Array(length);
   for (const chunk of read.reverse()) {

@@ -36,6 +36,8 @@ export function mishapOfUnknown(file: Uint8Array | string): ReceiptError | undef
 export function mishapOfJson(file: Uint8Array | string, ascii: string): ReceiptError | undefined {
   if (/"proof"\s*:\s*"\{\\"format\\":\\"sealane/.test(ascii))
     return malformed(`this is the whole result of proof(). ${ORIGINAL}, which is the text of its member "proof"`);
+  if (/^\{\s*"error"\s*:\s*\{/.test(ascii))
+    return malformed("this is an error that a node has answered with. Read it, and ask for the file again");
   const isJson = (text: Uint8Array | string): boolean => Object.keys(membersIn(text)).length > 0;
   const isWrapped = ascii.includes("\n") && !isJson(file) && isJson(ascii.replace(MAIL_BREAK, ""));
   return isWrapped && !isJson(ascii) ? malformed(`${WRAPPED}. ${ORIGINAL} in a zip archive`) : undefined;

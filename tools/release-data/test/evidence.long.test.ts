@@ -2,6 +2,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { verifyInPython } from "../../../packages/verify/test/python.js";
 import { commit } from "../src/ask.js";
 import { hasProofs } from "../src/programs.js";
 import { PUBLISH, Witness } from "../src/witness.js";
@@ -12,6 +13,14 @@ describe.each(RELEASES.filter(hasProofs))("%s", (release) => {
   test.each(["evidence", "audit"] as const)("each file in %s gets the same exit code and facts", async (folder) => {
     const { dir, report } = await dataOf(release);
     await expectVerdicts(join(dir, folder), report[folder]?.verdicts);
+  });
+
+  test("the verifier in Python passes its proofs and its report, and only for their questions", async () => {
+    const { dir } = await dataOf(release);
+    const passing = ["value.json --key invoice", "absence.json --key nothing", "export.html --from 2025-01-01"];
+    const failing = ["value.json --key draft", "absence.json --key invoice", "export.html --map orders"];
+    const cases = [...passing, ...failing].map((line) => `${line} --service-cert former.pem`.split(" "));
+    expect(verifyInPython(cases, join(dir, "evidence")).map(({ exitCode }) => exitCode)).toEqual([0, 0, 0, 1, 1, 1]);
   });
 
   test("the publisher and the witness continue from their directories", async () => {

@@ -26,17 +26,17 @@ export interface EvidenceFile {
  * @throws {CliError} if it cannot be read, is empty, or has had a mishap.
  */
 export async function openEvidence(path: string, what: string): Promise<EvidenceFile> {
-  if (await isAuditFileOnDisk(path)) {
+  const { head, size } = await startOnDisk(path);
+  if (isAuditFile(head)) {
     const digests: string[] = [];
     return { path, kind: "audit-file", isSalted: false, content: () => sameChunks(path, digests) };
   }
+  if (size > PROOF_BYTES_MAX) refuseMishap(mishapOf(head, undefined));
   const bytes = await readInput(path, what, (read) => read, PROOF_BYTES_MAX);
   if (bytes.length === 0) throw new CliError(`"${path}" is empty. Get it again`);
   if (parseBegun(bytes)) throw new CliError(`"${path}" has a salt, but no proof yet. Run \`sealane proof file\` again`);
   const evidence = identify(bytes);
-  const mishap = mishapOf(bytes, evidence);
-  if (mishap !== undefined)
-    throw new Refusal(`the file is not valid: ${mishap.message} (${mishap.code})`, refusedFor(undefined, mishap));
+  refuseMishap(mishapOf(bytes, evidence));
   const isSalted = evidence?.kind === "proof" && evidence.salt !== undefined;
   return { path, kind: evidence?.kind, isSalted, content: () => bytes };
 }
@@ -64,6 +64,11 @@ export async function receiptIn(file: EvidenceFile): Promise<Uint8Array> {
   return utf8(anchor.receipt);
 }
 
+function refuseMishap(mishap: ReceiptError | undefined): void {
+  if (mishap === undefined) return;
+  throw new Refusal(`the file is not valid: ${mishap.message} (${mishap.code})`, refusedFor(undefined, mishap));
+}
+
 /** What was verified in one reading must be what another reading prints. */
 async function* sameChunks(path: string, digests: string[]): AsyncGenerator<Uint8Array> {
   let index = 0;
@@ -80,12 +85,13 @@ async function* sameChunks(path: string, digests: string[]): AsyncGenerator<Uint
 }
 
 /** It leaves all errors to `readInput`, which explains them. A pipe can be read only once. */
-async function isAuditFileOnDisk(path: string): Promise<boolean> {
+async function startOnDisk(path: string): Promise<{ readonly head: Uint8Array; readonly size: number }> {
   try {
-    if (!(await stat(path)).isFile()) return false;
-    for await (const head of createReadStream(path, { end: HEAD_BYTES - 1 })) return isAuditFile(head);
+    const file = await stat(path);
+    if (file.isFile())
+      for await (const head of createReadStream(path, { end: HEAD_BYTES - 1 })) return { head, size: file.size };
   } catch {
     // The file is missing, or may not be read.
   }
-  return false;
+  return { head: new Uint8Array(), size: 0 };
 }

@@ -90,7 +90,7 @@ async function take(list: Iterable<File>): Promise<void> {
     if (bytes[0] === COSE_FIRST_BYTE) text.value = base64(bytes);
     else if (isProof || /^\{.*"proof"/s.test(content) || coseOf(content)) text.value = content;
     // A PDF or a mail may be the proven record. A certificate in it must not be trusted.
-    else if (whyNot !== undefined && evidence?.kind !== "receipt") [record, hint] = [bytes, whyNot];
+    else if (whyNot !== undefined) [record, hint] = [bytes, whyNot];
     else if (POLICY_LINES.every((line) => line.test(content))) receipt.setAttribute("policy", content);
     else {
       // A record in JSON may quote a certificate, and that must not become the trusted one.

@@ -3,8 +3,12 @@ import { equalBytes, hex, utf8 } from "@sealane/wire";
 import { decoded } from "../proof/decoded.js";
 import { quoted, visibleText } from "../visible-text.js";
 import { codecsText } from "./key-codec.js";
-import type { Reading } from "./reading.js";
+import { firstCodecOf, type Reading } from "./reading.js";
 import { namedBytes, standsFor, typedText } from "./typed-key.js";
+
+/** Lists and verdicts spell hidden characters so. They never do that for printable ASCII. */
+const SHOWN_ESCAPE = /\\u(?!00[2-6]|007[0-9a-e])[0-9a-f]{4}/;
+const BACKSLASH = "\\u005c";
 
 /** @returns Why the file is about another one. Undefined if it fits. */
 export function keyDifference(reading: Reading, asked: string | Uint8Array): string | undefined {
@@ -12,6 +16,8 @@ export function keyDifference(reading: Reading, asked: string | Uint8Array): str
   if (doubt === "foreign")
     return `its ${part} is 0x${hex(bytes)}, and the keys of that map had the codec ${codecsText(codecs)} then, which never writes those bytes`;
   if (fits(reading, asked)) return undefined;
+  if (typeof asked === "string" && isSpelledOut(reading, asked))
+    return `its ${part} has a real backslash where you have typed an escape. Type the hidden character itself, or ${BACKSLASH} for a backslash`;
   const wanted = typeof asked === "string" ? quoted(asked) : keyText({ ...reading, bytes: asked });
   const difference = `its ${part} is ${keyText(reading)}, but you asked for ${wanted}`;
   if (asked.length === 0 || bytes.length === 0 || codecs.every((codec) => codec === "plain")) return difference;
@@ -42,7 +48,14 @@ function fits(reading: Reading, asked: string | Uint8Array): boolean {
   // A map that never had an entry has no codec, and lacks every key.
   if (codecs.length === 0)
     return (asked !== "" && decoded(bytes).type === "hex") || fits({ ...reading, codecs: ["plain", "json"] }, asked);
+  if (isSpelledOut(reading, asked.replaceAll(BACKSLASH, "\\"))) return asked.includes(BACKSLASH);
   // A key that the file shows may spell a number in its own way.
   if (part === "key" && !isEmpty && codecs.includes("json") && equalBytes(utf8(asked), bytes)) return true;
   return codecs.some((codec) => standsFor(asked, codec, part, bytes));
+}
+
+/** A reader who copies `a\u200bb` from a list must not hear that those eight letters are absent. */
+function isSpelledOut({ bytes, codecs, isEmpty }: Reading, asked: string): boolean {
+  const isText = codecs.map(firstCodecOf).includes("text");
+  return isEmpty && isText && SHOWN_ESCAPE.test(asked) && equalBytes(utf8(asked), bytes);
 }

@@ -68,7 +68,7 @@ export function doubtOf(bytes: Uint8Array, codecs: readonly KeyCodec[], part: Ke
   return part === "key" || looksLikeText(bytes, null) ? "foreign" : undefined;
 }
 
-function firstCodecOf(codec: KeyCodec = null): KeyCodec {
+export function firstCodecOf(codec: KeyCodec = null): KeyCodec {
   if (codec === "plain") return "text";
   return codec === null || typeof codec === "string" ? codec : firstCodecOf(codec[0]);
 }

@@ -229,7 +229,10 @@ export function readPage<P extends Page>(formats: Formats<P>, given: Uint8Array 
   if (field === undefined) {
     if (format === BUNDLE_FORMAT || format === BUNDLE_FORMAT_2)
       throw malformed("it is a damaged bundle, or this function takes only the proof in it");
-    if (PAGES.has(format)) throw malformed(`it has the format ${String(format)}`);
+    const alone = formats.has(PROOF_FORMAT)
+      ? ", so it is a single page of a period or a state. Ask for the whole file"
+      : "";
+    if (PAGES.has(format)) throw malformed(`it has the format ${String(format)}${alone}`);
     const isLater = typeof format === "string" && /^sealane\/(proof|export|state|bundle)\/[1-9]\d{0,3}$/.test(format);
     const advice = isLater ? ". Use a newer release of Sealane" : "";
     throw malformed(`it does not have the format ${[...formats.keys()].join(" or ")}${advice}`);
