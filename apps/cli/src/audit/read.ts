@@ -137,7 +137,7 @@ interface ExportFlags extends AuditFlags {
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export async function exportLog(io: Io, flags: ExportFlags, command: Command): Promise<void> {
   const { out, force = false, from: since, to, table, key, serviceCert } = flags;
-  const { record, witnesses } = recordFlagsOf(command);
+  const { record, witnesses } = recordFlagsOf(command, io);
   if (table === undefined && (key ?? flags.at) !== undefined) throw usageError("--key and --at need --table");
   if (flags.at !== undefined && (key ?? since ?? to) !== undefined) throw usageError("--at goes only with --table");
   const now = new Date();

@@ -47,9 +47,9 @@ export function addProof(program: Command, io: Io): void {
       const ledger = ledgerFlagsOf(get);
       const subject = subjectOf(key, flags);
       if (flags.force === true && flags.out === undefined) throw usageError("--force needs --out");
-      const more = recordFlagsOf(get);
+      const more = recordFlagsOf(get, io);
       const { getProof } = await import("../proof/get.js");
-      await getProof(io, subject, flags, more, ledger);
+      await getProof(io, subject, { ...flags, key }, more, ledger);
     },
   );
 
@@ -72,7 +72,7 @@ export function addProof(program: Command, io: Io): void {
   ).action(async (flags: ExportFlags) => {
     const ledger = ledgerFlagsOf(exported);
     if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
-    const more = recordFlagsOf(exported);
+    const more = recordFlagsOf(exported, io);
     const { exportPeriod } = await import("../proof/export.js");
     await exportPeriod(io, flags, more, ledger);
   });
@@ -101,7 +101,7 @@ export function addProof(program: Command, io: Io): void {
       "changes nothing, because a state is always recorded",
     ),
   ).action(async (flags: StateFlags) => {
-    const more = recordFlagsOf(state);
+    const more = recordFlagsOf(state, io);
     const { exportState } = await import("../proof/state.js");
     await exportState(io, flags, more);
   });
@@ -117,7 +117,7 @@ export function addProof(program: Command, io: Io): void {
     .option("--key <key>", 'the record to write (default: "file/" and the digest)', recordKey)
     .option("--out <file>", 'a new file for the proof (default: the name of the file and ".proof.json")');
   addUserOptions(addRecordOptions(file)).action(async (path: string, flags: FileFlags) => {
-    const more = recordFlagsOf(file);
+    const more = recordFlagsOf(file, io);
     const { proveFile } = await import("../proof/file.js");
     await proveFile(io, path, flags, more);
   });

@@ -56,7 +56,7 @@ export function addVerify(program: Command, io: Io): void {
     });
   }
   addCheckOptions(command).action(async (path: string) => {
-    const acceptedRecoveries = acceptedRecoveriesOf(command);
+    const acceptedRecoveries = acceptedRecoveriesOf(command, io);
     const flags = { ...checkFlagsOf(command), acceptedRecoveries, question: questionOf(command, io) };
     if (flags.level === "witnessed" && flags.policy === undefined)
       throw usageError("--level witnessed needs --policy, which names the witnesses that you trust");

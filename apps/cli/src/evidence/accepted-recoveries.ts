@@ -1,6 +1,7 @@
 /** The flag with which a reader, or the maker of a file, accepts a recovery. */
 import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import type { Io } from "../io.js";
 
 export function acceptRecoveryOption(): Option {
   const what = "accept a recovery or restore that you know of, such as 3.17; the verdict still names it (repeatable)";
@@ -14,8 +15,10 @@ export function acceptRecoveryOption(): Option {
 }
 
 /** Only the typed flag counts. A forgotten variable must not let a loss pass. */
-export function acceptedRecoveriesOf(command: Command): readonly string[] | undefined {
-  if (command.getOptionValueSource("acceptRecovery") !== "cli") return undefined;
+export function acceptedRecoveriesOf(command: Command, io: Io): readonly string[] | undefined {
+  const source = command.getOptionValueSource("acceptRecovery");
+  if (source === "config") io.warnLine("sealane: SEALANE_ACCEPT_RECOVERY does not count. Type --accept-recovery.");
+  if (source !== "cli") return undefined;
   return command.opts<{ acceptRecovery: string[] }>().acceptRecovery;
 }
 

@@ -1,5 +1,6 @@
 /** Reads what `sealane list` prints. It holds one page in memory. */
 import type { Client } from "@sealane/client";
+import { typedBytes } from "@sealane/verify/internal";
 import { decoded, decodedJson } from "@sealane/verify/parts";
 import { base64, type CodecForms, codecRecordOf, errorCode } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
@@ -38,11 +39,10 @@ export async function noRecords(client: Client, advice: string, cause: unknown):
 }
 
 export async function* mapRows(client: Client, map: string, prefix: string | undefined): AsyncGenerator<Row> {
-  const params = { map };
+  const start = prefix ? parameter("prefix", await storedPrefix(client, map, prefix)) : {};
   for (let after = {}, isFirst = true; ; isFirst = false) {
-    const query = { prefix, limit: PAGE_ENTRIES, ...after };
-    // The specification gives the forms of these answers.
-    const { entries, next } = (await client.call("GET /node/maps/:map", { params, query })) as MapPage;
+    const query = { ...start, limit: PAGE_ENTRIES, ...after };
+    const { entries, next } = await pageOf(client, map, query);
     for (const { key, value, txId, isCut, codecs } of entries) {
       const row = { key, value: (isCut ? await wholeValue(client, map, key, txId) : value) as Content, txId }; // as above
       yield codecs === undefined ? row : { ...row, decoded: decodedRow(row, codecRecordOf(codecs)) };
@@ -51,6 +51,20 @@ export async function* mapRows(client: Client, map: string, prefix: string | und
     if (next === null) return;
     after = parameter("after", next);
   }
+}
+
+/** Encodes a prefix as a proof does, unless stored keys begin with the text itself. */
+async function storedPrefix(client: Client, map: string, prefix: string): Promise<Content> {
+  if ((await pageOf(client, map, { prefix, limit: "1" })).entries.length > 0) return prefix;
+  const [first] = (await pageOf(client, map, { limit: "1" })).entries;
+  const codec = codecRecordOf(first?.codecs).key;
+  const bytes = codec && typedBytes(prefix, codec, "prefix");
+  return bytes === undefined ? prefix : { base64: base64(bytes) };
+}
+
+async function pageOf(client: Client, map: string, query: Record<string, string>): Promise<MapPage> {
+  // The specification gives the forms of these answers.
+  return (await client.call("GET /node/maps/:map", { params: { map }, query })) as MapPage;
 }
 
 export async function* upTo(rows: AsyncIterable<Row>, limit = Number.POSITIVE_INFINITY): AsyncGenerator<Row> {

@@ -10,7 +10,7 @@ import { type Io, signalExitCode } from "../io.js";
 import { type NewFile, requireFree, writeNewFile } from "./new-file.js";
 import { progress } from "./progress.js";
 import type { RecordFlags } from "./record-options.js";
-import { descriptionLines, descriptionOf, warnOfUnusedMap } from "./render.js";
+import { askedAsBytes, descriptionLines, descriptionOf, type MakersFlags, warnOfUnusedMap } from "./render.js";
 import { writeVerifiedFile } from "./verified-file.js";
 import { firstTarget, openWitnessing, witnessFile } from "./witnessing.js";
 
@@ -38,12 +38,12 @@ type Report<Facts> = (onPage: (page: Omit<ExportPage<Facts>, "page">) => void) =
 export interface Maker<Facts> {
   /** Calls `write` once, while its source is open. */
   make(write: (content: Content<Facts> | Report<Facts>) => Promise<void>, signal: AbortSignal): Promise<void>;
-  describe(facts: Facts, checked: { readonly now: number } & Pick<RecordFlags, "acceptedRecoveries">): Description;
+  describe(facts: Facts, checked: { readonly now: number } & MakersFlags): Description;
   json(facts: Facts): object;
 }
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
-export async function writeAuditFile<Facts extends Pick<StateFacts, "recoveries" | "map" | "keyCodecs">>(
+export async function writeAuditFile<Facts extends Pick<StateFacts, "recoveries" | "map" | "prefix" | "keyCodecs">>(
   io: Io,
   flags: AuditFileFlags,
   { callers, witnesses, acceptedRecoveries }: RecordFlags,
@@ -57,11 +57,12 @@ export async function writeAuditFile<Facts extends Pick<StateFacts, "recoveries"
   const checksWhole = Boolean(callers) && witnessing === undefined;
   const { facts, verdict: alone } = await save(io, plain, maker, { ...flags, checksWhole });
   const verdict = witnessing === undefined ? alone : await witnessFile(io, plain, { out, force }, witnessing);
+  const typed = { acceptedRecoveries, asked: askedAsBytes("prefix", flags.prefix, facts.prefix) };
   const description =
-    verdict === undefined
-      ? maker.describe(facts, { now: Date.now(), acceptedRecoveries })
-      : descriptionOf(verdict, acceptedRecoveries);
+    verdict === undefined ? maker.describe(facts, { ...typed, now: Date.now() }) : descriptionOf(verdict, typed);
   warnOfUnusedMap(io, facts);
+  if (flags.endpoint !== undefined && flags.prefix && !new TextDecoder().decode(facts.prefix).includes(flags.prefix))
+    io.warnLine("sealane: the endpoint has changed or ignored --prefix. Check the prefix that the file names.");
   const { isWhole, level } = description;
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
   const lines = flags.json === true ? [json] : [...descriptionLines(description), `written to ${out}`];

@@ -6,7 +6,7 @@ import {
   type LedgerExportPage,
   proveFromLedger,
 } from "@sealane/operate";
-import { type Description, describeProof } from "@sealane/verify/parts";
+import type { ProofFacts } from "@sealane/verify/parts";
 import { errorCode, errorMessage } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
@@ -26,13 +26,12 @@ export async function proofFromLedger(
   io: Io,
   flags: LedgerFlags,
   question: { readonly key: string; readonly at: Date | string | undefined },
-  acceptedRecoveries?: readonly string[],
-): Promise<{ readonly proof: string; readonly description: Description }> {
+): Promise<{ readonly proof: string; readonly facts: ProofFacts }> {
   const { proof, facts, end } = await proveFromLedger({ ...(await optionsOf(flags)), ...question }).catch(
     explainLedger,
   );
   warnOfEnd(io, end, question.at instanceof Date && question.at > end.time);
-  return { proof, description: describeProof(facts, { now: Date.now(), acceptedRecoveries }) };
+  return { proof, facts };
 }
 
 export async function* pagesFromLedger(

@@ -1,6 +1,7 @@
 /** Gets the proof of a value from a node, or from a ledger. */
 import type { Subject } from "@sealane/client";
-import { type Description, visibleText } from "@sealane/verify/parts";
+import type { Valid } from "@sealane/verify";
+import { type Description, describeProof, type ProofFacts, visibleText } from "@sealane/verify/parts";
 import { safeText } from "@sealane/wire";
 import { CliError, usageError } from "../cli-error.js";
 import { explainFuture, type SubjectFlags, withProofs } from "../commands/subject.js";
@@ -9,10 +10,11 @@ import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
 import { requireFree, writeNewFile } from "./new-file.js";
 import type { RecordFlags } from "./record-options.js";
-import { descriptionLines, descriptionOf, warnOfUnusedMap } from "./render.js";
+import { askedAsBytes, descriptionLines, descriptionOf, warnOfUnusedMap } from "./render.js";
 import { firstTarget, openWitnessing, witnessFile, witnessProof } from "./witnessing.js";
 
 export interface GetProofFlags extends SubjectFlags {
+  readonly key?: string | undefined;
   readonly at?: Date | string;
   readonly out?: string;
   readonly force?: boolean;
@@ -29,20 +31,22 @@ export async function getProof(
   const target = flags.out === undefined ? undefined : { out: flags.out, force: flags.force ?? false };
   if (target !== undefined) await requireFree(target);
   const witnessing = await openWitnessing(more.witnesses);
-  let { proof, description } = await ask(io, subject, flags, more, ledger);
+  const { facts, verdict, ...made } = await ask(io, subject, flags, more, ledger);
+  const typed = { acceptedRecoveries: more.acceptedRecoveries, asked: askedAsBytes("key", flags.key, facts.key) };
+  let { proof } = made;
+  let description = verdict ? descriptionOf(verdict, typed) : describeProof(facts, { ...typed, now: Date.now() });
+  warnOfUnusedMap(io, facts);
   if (target === undefined) {
     try {
       const witnessed = witnessing && (await witnessProof(io, proof, witnessing));
-      if (witnessed !== undefined)
-        [proof, description] = [witnessed.proof, descriptionOf(witnessed.verdict, more.acceptedRecoveries)];
+      if (witnessed !== undefined) [proof, description] = [witnessed.proof, descriptionOf(witnessed.verdict, typed)];
     } finally {
       await io.printLine(visibleText(proof));
     }
   } else {
     const plain = firstTarget(target, witnessing);
     await writeNewFile(plain, [`${safeText(proof)}\n`]);
-    if (witnessing !== undefined)
-      description = descriptionOf(await witnessFile(io, plain, target, witnessing), more.acceptedRecoveries);
+    if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, target, witnessing), typed);
     await io.printLine([...descriptionLines(description), `written to ${visibleText(target.out)}`].join("\n"));
   }
   reportLimits(io, description, more);
@@ -59,20 +63,18 @@ async function ask(
   io: Io,
   subject: Subject,
   flags: GetProofFlags,
-  { record, callers, acceptedRecoveries }: RecordFlags,
+  { record, callers }: RecordFlags,
   ledger: LedgerFlags | undefined,
-): Promise<{ readonly proof: string; readonly description: Description }> {
+): Promise<{ readonly proof: string; readonly facts: ProofFacts; readonly verdict?: Valid }> {
   const { at } = flags;
   if (ledger !== undefined) {
     if (typeof subject !== "string") throw usageError("--ledger needs a key, because no endpoint runs");
     const { proofFromLedger } = await import("./from-ledger.js");
-    return proofFromLedger(io, ledger, { key: subject, at }, acceptedRecoveries);
+    return proofFromLedger(io, ledger, { key: subject, at });
   }
-  const { proof, verdict } = await withProofs(flags, (_, client) =>
+  return withProofs(flags, (_, client) =>
     client
       .proof(subject, { at, record, callers })
       .catch((error: unknown) => (callers ? explainCallers(error) : Promise.reject(error))),
   ).catch(explainFuture(at));
-  warnOfUnusedMap(io, verdict.facts);
-  return { proof, description: descriptionOf(verdict, acceptedRecoveries) };
 }

@@ -6,6 +6,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
 import { acceptedRecoveriesOf } from "../evidence/accepted-recoveries.js";
+import type { Io } from "../io.js";
 
 /** A publisher that runs every minute has several tries in this time. */
 const WAIT_MS_DEFAULT = 300_000;
@@ -70,16 +71,18 @@ export function waitOption(what: string): Option {
  * Only a typed `--policy` counts, because the environment may name one for other commands.
  * @throws {CliError} for flags that do not go together.
  */
-export function recordFlagsOf(command: Command): RecordFlags {
+export function recordFlagsOf(command: Command, io: Io): RecordFlags {
   type Flags = Partial<WitnessFlags & RecordFlags> & { readonly wait: number; readonly serviceCert: string };
   const { record = false, callers = false, policy, checkpoints, wait: waitMs, serviceCert } = command.opts<Flags>();
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
-  const acceptedRecoveries = acceptedRecoveriesOf(command);
+  const acceptedRecoveries = acceptedRecoveriesOf(command, io);
   if (policy === undefined || !isTyped("policy")) {
     const stamping = timestampFlagsOf(command);
     const awaitsStamp = isTyped("wait");
-    if (awaitsStamp && stamping === undefined)
-      throw usageError("--wait needs --policy or --checkpoints on the command line");
+    if (awaitsStamp && stamping === undefined) {
+      const hasPolicy = command.options.some(({ long }) => long === "--policy");
+      throw usageError(`--wait needs ${hasPolicy ? "--policy or " : ""}--checkpoints on the command line`);
+    }
     return {
       record: record || awaitsStamp,
       callers,

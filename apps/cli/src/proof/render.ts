@@ -1,10 +1,10 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
 
-import type { Valid } from "@sealane/verify";
-import { describeFinding, RECORDS_MAP } from "@sealane/verify/internal";
+import type { Valid, VerifyOptions } from "@sealane/verify";
+import { describeFinding, type KeyPart, namedBytes, RECORDS_MAP } from "@sealane/verify/internal";
 import type { AuditFacts, AuditRow, Description, StateFacts } from "@sealane/verify/parts";
 import { cellText, decoded, iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
-import { type CodecForm, formatTxId, hex } from "@sealane/wire";
+import { type CodecForm, equalBytes, formatTxId, hex } from "@sealane/wire";
 import { callerText, migrationOf } from "@sealane/wire/api";
 import type { Io } from "../io.js";
 
@@ -12,11 +12,21 @@ export function descriptionLines({ title, fields, parts }: Omit<Description, "is
   return [title, ...fields.map(({ label, text }) => `${label}: ${text}`), ...parts.map(({ text }) => text)];
 }
 
-/** @param acceptedRecoveries - The maker knows of these, and the verdict was made without them. */
-export function descriptionOf(verdict: Valid, acceptedRecoveries?: readonly string[]): Description {
-  if (acceptedRecoveries === undefined) return { ...verdict, isWhole: verdict.result === "proven" };
+/** What the maker of a file has typed, and would give `sealane verify` too. */
+export type MakersFlags = Pick<VerifyOptions, "acceptedRecoveries" | "asked">;
+
+/** @param verdict - It was made without the maker's flags. */
+export function descriptionOf(verdict: Valid, flags: MakersFlags = {}): Description {
+  if ((flags.acceptedRecoveries ?? flags.asked) === undefined)
+    return { ...verdict, isWhole: verdict.result === "proven" };
   const { witnessed, dated, parts } = verdict;
-  return { ...describeFinding(verdict, { witnessed, dated, acceptedRecoveries, now: Date.now(), limits: [] }), parts };
+  return { ...describeFinding(verdict, { witnessed, dated, ...flags, now: Date.now(), limits: [] }), parts };
+}
+
+/** A maker who has typed the bytes of the file needs no codec. @returns undefined for any other. */
+export function askedAsBytes(part: KeyPart, typed: string | undefined, bytes: Uint8Array): MakersFlags["asked"] {
+  const named = namedBytes(typed ?? "");
+  return named && equalBytes(named, bytes) ? { [part]: bytes } : undefined;
 }
 
 /** A typo in the name of a map gives a true file without any change. */

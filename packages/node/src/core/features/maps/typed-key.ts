@@ -1,5 +1,9 @@
-/** Turns a key as people see it into its bytes (docs/spec/node.md §5.8). */
+/**
+ * Turns a key as people see it into its bytes, for a history or an index (docs/spec/node.md §5.8).
+ * These routes take any spelling of a number, which the stricter rules of a proof refuse.
+ */
 import { type Codec, integer, json, rawBytes, tuple, u64, utf8Text } from "@sealane/kv";
+import { encodeTyped } from "@sealane/ledger/internal";
 import { type CodecForm, fieldsOf, fromHex, utf8 } from "@sealane/wire";
 import { exactNumber, parseJsonNumbers } from "@sealane/wire/api";
 import { malformed } from "../../../base/errors.js";
@@ -20,8 +24,9 @@ export function typedKey(text: string, form: CodecForm | undefined, isPrefix = f
   if (form === undefined || (form === "text" && !isQuoted)) return utf8(text);
   if (isPrefix && typeof form !== "string" && !text.startsWith("["))
     return escaped(typedKey(text, form[0] ?? "text", true));
+  const asInProof = form === "bytes" ? encodeTyped(text, [form], "key") : undefined;
+  if (asInProof instanceof Uint8Array) return asInProof;
   try {
-    if (form === "bytes") return fromHex(text);
     const [codec, value] = [codecOf(form), parseJsonNumbers(text, exactNumber)];
     return (isPrefix ? codec.encodePrefix?.(value as never) : undefined) ?? codec.encode(value); // it throws for another type
   } catch {
