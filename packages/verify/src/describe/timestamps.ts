@@ -3,7 +3,7 @@
  * cover all that it says, in time and without a long pause.
  */
 import type { Dated } from "../timestamp/dating.js";
-import { lengthOf } from "../timestamp/timeline.js";
+import { lengthOf, type Pause } from "../timestamp/timeline.js";
 import { counted, type Description, type Field, field, holds, iso, limit } from "./words.js";
 
 /** The clocks of a node and of an authority may differ by this much. */
@@ -37,7 +37,7 @@ export function withTimestamps(own: Description, dated: Dated): Description {
   const authority = slowest?.authority ?? dated.authority;
   if (authority !== undefined) fields.push(field("Authority", authority));
   if (end?.type === "stamped") {
-    const { pause, delayMs } = end;
+    const [pause, { delayMs }] = [longestPause(end), end];
     const length = lengthOf(pause);
     fields.push(field("Longest pause", length > 0 ? `${durationText(length)}, until ${iso(pause.toMs)}` : "none"));
     if (delayMs <= delayMsMax) held.push(`the end of the file's time up to ${durationText(delayMs)} later`);
@@ -50,8 +50,7 @@ export function withTimestamps(own: Description, dated: Dated): Description {
   else if (pauses.length > 0)
     ending = `with time stamps up to ${delay} later, but none ${pauses.map(({ short }) => short).join(" or ")}`;
   // A copy can have dropped the changes of any pause, so the headline names a short one too.
-  else if (end?.type === "stamped")
-    ending += `, with pauses of up to ${durationText(Math.max(lengthOf(end.pause), lengthOf(end.before)))}`;
+  else if (end?.type === "stamped") ending += `, with pauses of up to ${durationText(lengthOf(longestPause(end)))}`;
   return {
     ...own,
     title: `${own.title}, ${ending}`,
@@ -99,13 +98,17 @@ export function timestampProblems(dated: Dated): Lack[] {
     const late = `got a time stamp only ${durationText(end.delayMs)} later`;
     add(`its end ${late}`, `The end of the file's time, or its statement, ${late}. ${OLD_COPY} ${allowed}`);
   }
-  // No file shows when its ledger began. So the time before that cannot count as a pause.
-  const pauseMs = Math.max(lengthOf(end.pause), end.before?.fromMs === 0 ? 0 : lengthOf(end.before));
+  const pauseMs = lengthOf(longestPause(end));
   if (pauseMsMax !== undefined && pauseMs > pauseMsMax) {
     const pause = `time stamps pause for ${durationText(pauseMs)}`;
     add(`its ${pause}`, `The file's ${pause}. You allow ${durationText(pauseMsMax)}.`);
   }
   return problems;
+}
+
+/** No file shows when its ledger began. So the time before that cannot count as a pause. */
+function longestPause({ pause, before }: { readonly pause: Pause; readonly before: Pause | undefined }): Pause {
+  return before !== undefined && before.fromMs > 0 && lengthOf(before) > lengthOf(pause) ? before : pause;
 }
 
 function pausesOver(lengthMs: number, { end }: Dated): Lack[] {

@@ -55,6 +55,12 @@ test.each([
   expect([delayWith({}), delayWith(flaw)]).toEqual([1_000, 8 * HOUR]);
 });
 
+test("a clock that is ahead leaves a pause between the last time stamp and the end", () => {
+  const ended = { sinceMs: HOUR - 201_000, end: { untilMs: HOUR }, statement: entry(1) };
+  const { pause } = new Timeline([{ size: 2, timeMs: HOUR - 200_000 }]).endOf(ended, ended.statement, 0);
+  expect(pause).toEqual({ fromMs: HOUR - 200_000, toMs: HOUR });
+});
+
 test("a long pause takes the word time-stamped out of a headline, and fails if the reader says so", () => {
   const end = new Timeline(all.toSpliced(5_000, 99)).endOf(span, span.statement, 0);
   const own = { title: "complete", isWhole: true, fields: [], parts: [] };

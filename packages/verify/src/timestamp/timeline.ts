@@ -93,6 +93,8 @@ export class Timeline<P extends Point> {
       if (timeMs - fromMs > lengthOf(pause)) pause = { fromMs, toMs: timeMs };
       fromMs = timeMs;
     }
+    // A copy whose clock is ahead closes a period early. No time stamp covers the rest of it.
+    if ("untilMs" in end && end.untilMs - fromMs > lengthOf(pause)) pause = { fromMs, toMs: end.untilMs };
     const before = firstMs > sinceMs ? { fromMs: sinceMs, toMs: firstMs } : undefined;
     return { type: "stamped", delayMs, pause, before };
   }

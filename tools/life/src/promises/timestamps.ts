@@ -117,6 +117,7 @@ export class Timestamps implements Check {
     );
     const startMs = Math.max(since.getTime(), this.#made[0]?.timeMs ?? 0);
     const marks = [startMs, ...times.filter((timeMs) => startMs < timeMs && timeMs < closingMs), closingMs];
+    marks.push(Math.max(closingMs, until.getTime()));
     return { closingMs, pauseMs: Math.max(...marks.map((timeMs, at) => timeMs - (marks[at - 1] ?? timeMs))) };
   }
 }
