@@ -69,7 +69,11 @@ export class Access implements Platform {
   constructor(options: AccessOptions) {
     const { folder } = options;
     this.#options = options;
-    this.folder = { path: folder, headersFor, explain: (error) => explainCall(folder, error) };
+    this.folder = {
+      path: folder,
+      headersFor,
+      explain: (error) => explainCall(folder, error, options.clock !== undefined),
+    };
     this.ledger = new SameLedger(folder);
   }
 

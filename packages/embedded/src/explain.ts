@@ -26,13 +26,14 @@ const IN_A_FOLDER: readonly (readonly [RegExp, string])[] = [
 export class Unusable extends Error {}
 
 /** @returns the error of a call. */
-export function explainCall(folder: string, error: ClientError): ClientError {
+export function explainCall(folder: string, error: ClientError, hasClock: boolean): ClientError {
   const { code, retryable, status, txId, cause } = error;
   if (cause instanceof Unusable) return unusable(folder, cause.cause);
   if (!NO_ANSWER.test(code)) return error;
   const why =
     "Its disk may be full or slow, or the process that holds it may be busy, suspended or building pages.cache";
-  const message = `the ledger in ${folder} has not answered in time. ${why}`;
+  const ofClock = hasClock ? '. A recorded report also waits until "clock" has passed its end' : "";
+  const message = `the ledger in ${folder} has not answered in time. ${why}${ofClock}`;
   return new ClientError(code, message, { retryable, status, txId, cause: error });
 }
 
