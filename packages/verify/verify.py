@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "efbf6cd8060e6b4e5769f913d46ab75b9ec222c93f8801ffef982bb43743b5e8",  # this release
+    "c91caa47d499a85bb5cd7b66f875d48c31a5d501302ede1f9a4d5a319aab0d6f",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1222,12 +1222,16 @@ def fits(reading, given):
     if not forms and given and not looks_like_text(data, None):
         return True  # A map that never had an entry lacks every key.
     # A reader may have copied the escape of a hidden character. The absence of its six letters is no answer.
-    literal, is_text = given.replace("\\u005c", "\\"), not forms or "text" in map(first_codec, forms)
-    if reading.is_empty and is_text and SHOWN_ESCAPE.search(literal) and literal.encode() == data:
-        return literal != given
+    forms = forms or ["plain", "json"]
+    meant, is_text = given.replace("\\u005c", "\\"), "text" in map(first_codec, forms)
+    if reading.is_empty and is_text and (SHOWN_ESCAPE.search(given) or meant != given) and given.encode() == data:
+        return False
+    if is_text and ("plain" in forms or not re.match(r'[ \t\r\n]*["\[]', given)):  # JSON has escapes of its own.
+        if any(stands_for(meant, each, reading.part, data) for each in forms):
+            return True
     if reading.part == "key" and not reading.is_empty and "json" in forms and given.encode() == data:
         return True
-    return any(stands_for(given, each, reading.part, data) for each in forms or ["plain", "json"])
+    return any(stands_for(given, each, reading.part, data) for each in forms)
 
 
 # Kinds of file. Each function returns the facts with their level (P 9).
@@ -1749,9 +1753,14 @@ def check_question(facts, asked):
         need(is_answer, f"the file answers another question: its {name} is not the one that you gave")
 
 
+def recovery_name(recovery):
+    """Two restores of one backup get the same transaction, so the full name also has the time."""
+    return recovery.txId.text + ("" if recovery.end is None else f"@{iso(recovery.end)}")
+
+
 def recovery_text(recovery):
     start, end = (iso(ms) if ms is not None else "an unknown time" for ms in (recovery.start, recovery.end))
-    return f"The recovery {recovery.txId.text} may have lost changes from {start} to {end}."
+    return f"The recovery {recovery_name(recovery)} may have lost changes from {start} to {end}."
 
 
 def limits_of(facts, asked, accepted):
@@ -1793,7 +1802,7 @@ def title_of(facts, limits, accepted):
         title += ", but leaves something open"
     elif getattr(facts, "may_omit_recoveries", False):
         title += ", but its format names no earlier restore"
-    title += "".join(f", and spans the accepted recovery {each.txId.text}" for each in accepted)
+    title += "".join(f", and spans the accepted recovery {recovery_name(each)}" for each in accepted)
     return visible(f"{title} ({facts.level})")
 
 
@@ -1902,7 +1911,8 @@ def verdict_of(options, on_row):
     of_policy = policy and ("recorded" if policy.quorum == "none" else "witnessed")
     for demanded in filter(None, (options.level, of_policy)):
         need(rank(facts.level) >= rank(demanded), f"the file is only {facts.level}, and you demand {demanded}")
-    accepted = [each for each in getattr(facts, "recoveries", []) if each.txId in options.accept_recovery]
+    accepted = [each for each in getattr(facts, "recoveries", [])
+                if {each.txId.text, recovery_name(each)} & set(options.accept_recovery)]
     limits = limits_of(facts, asked, accepted)
     return {"ok": not limits, "result": "limited" if limits else "proven", "level": facts.level, "kind": facts.kind,
             **shown(facts, FACT_NAMES), **({"fingerprint": " ".join(trust.keys)} if trust else {}),
@@ -1990,8 +2000,10 @@ def date_or_transaction(given):
     return tx_id(given) if re.fullmatch(r"[0-9]+\.[0-9]+", given) else date(given, DAY_MS - 1)
 
 
-def transactions(given):
-    return [tx_id(each) for each in given.split(",")]
+def recovery_names(given):
+    for name in given.split(","):
+        tx_id(re.sub(r"@[0-9]{4}-[0-9-]{5}T[0-9:.]{12}Z\Z", "", name))
+    return given.split(",")
 
 
 def typed_key(given):
@@ -2027,7 +2039,7 @@ FLAGS = {
     "--from": ("since", date, "TIME", "demand that the period begins with this day in UTC, or at this time"),
     "--to": ("until", end_date, "TIME", "demand that the period ends with this day, or before this time"),
     "--at": ("at", date_or_transaction, "MOMENT", "demand this moment: a transaction, a time, or the end of a day"),
-    "--accept-recovery": ("accept_recovery", transactions, "TRANSACTION",
+    "--accept-recovery": ("accept_recovery", recovery_names, "TRANSACTION@TIME",
                           "accept a recovery or restore that you know of; the verdict still names it"),
 }
 

@@ -77,13 +77,14 @@ test("after a restore that has lost an event, the others keep their time stamps"
   await writeFile(at("last.json"), proof);
   const [name] = (await readFile(at("new/former-log/timestamps/index"), "utf8")).split("\n").slice(-2);
   const token = await readFile(at(`new/former-log/timestamps/${name}`), "base64");
-  const [{ txId }] = facts.recoveries;
-  const accepting = [...trust, "--accept-recovery", `${txId.view}.${txId.seqno}`];
+  const [{ txId, to: restoredMs }] = facts.recoveries;
+  const accepting = [...trust, "--accept-recovery", `${txId.view}.${txId.seqno}@${new Date(restoredMs).toISOString()}`];
   const python = (file: string) => runPython([at(file), ...trust.slice(0, 2)]).stdout;
   for (const file of ["all.html", "last.json"]) {
     const text = await readFile(at(file), "utf8");
     expect(text).toContain(token);
     expect(await run(0, "verify", at(file), ...accepting)).toContain(", time-stamped");
+    expect(runPython([at(file), ...trust.slice(0, 2), ...accepting.slice(-2)]).status).toBe(0);
     expect(python(file)).toContain("time stamps, which were not checked");
     await writeFile(at(file), text.replace(/("shared":\{[^[]*\[")[^"]*/, `$1${"A".repeat(43)}=`));
     expect(await run(1, "verify", at(file), ...accepting)).toContain("belongs to another history");

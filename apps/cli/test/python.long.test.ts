@@ -119,7 +119,9 @@ test("options that are empty, repeated or wrong have the same effect", async () 
         saved(pem),
       ]),
     ].map((flags) => caseOf("proof", flags)),
-    ...[recovery, `2.1,${recovery}`, "2.1"].map((id) => caseOf("recovery", ["--accept-recovery", id])),
+    ...[recovery, `2.1,${recovery}`, "2.1", `${recovery}@`, `${recovery}@2001-01-01T00:00:00.000Z`].map((id) =>
+      caseOf("recovery", ["--accept-recovery", id]),
+    ),
     ...["--log=shop", "--log=bank", "--map=audit", "--table=t", "--key=shop", `--at=${iso(9)}`].map((flag) =>
       caseOf("log", [flag]),
     ),

@@ -37,6 +37,7 @@ test("a list takes the first parts of a tuple, and a history takes bytes as a li
   const run = await shop();
   const listed = async (prefix) => (await run(`list --map fees --format json --prefix ${prefix}`)).out.length;
   expect([await listed('["ada"]'), await listed("ada"), await listed('["bob"]')]).toEqual([1, 2, 0]);
+  expect((await run("list --map fees --prefix [ada]")).code).toBe(1);
   for (const key of ["ff", "0xFF", '{"base64":"/w=="}'])
     expect((await run(`history ${key} --map blobs`)).out.join()).toContain("900");
 });

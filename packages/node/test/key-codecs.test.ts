@@ -82,7 +82,9 @@ test("a key that was copied with the escape of a hidden character does not pass 
   expect((await spelled("a\\u200bb")).reason).toContain("Type the hidden character itself");
   expect((await spelled("a\\u005cu200bb")).result).toBe("proven");
   change((tx) => tx.map(orders(utf8Text)).put("a\\u200bb", 1));
-  expect((await spelled("a\\u200bb")).result).toBe("proven");
+  for (const key of ["a\\u200bb", "a\\u005cu200bb"]) expect((await spelled(key)).result).toBe("proven");
+  const asked = { map: "orders", key: "a\\u005cu200bb" };
+  expect((await check("key=a%5Cu005cu200bb&record=true", asked)).result).toBe("refused");
 });
 
 test("the text of a list is no prefix of a tuple", () => {

@@ -8,6 +8,7 @@ export { type KeyPart, namedBytes, typedBytes } from "./keys/typed-key.js";
 export { mishapOf } from "./kinds.js";
 export { unansweredOf } from "./level.js";
 export { formatWithCodecs } from "./proof/document.js";
+export { openRecoveries, recoveryName } from "./proof/recovery-name.js";
 export { refusedFor } from "./refusal.js";
 export { type ChosenTimestamps, chooseTimestamps } from "./timestamp/choose.js";
 export { inheritTimestamps, isTimestampDue, keepTimestamps, loggedTimestamps } from "./timestamp/stamp-log.js";

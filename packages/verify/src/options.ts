@@ -1,8 +1,8 @@
 /** Makes sure that neither a typo nor the kind of a file lets a demand go unchecked. */
 import { fieldsOf } from "@sealane/wire";
-import { readTxId } from "./cose/tx-id-text.js";
 import { KIND_NAMES, type Kind } from "./kinds.js";
 import { LEVELS } from "./level.js";
+import { isRecoveryName } from "./proof/recovery-name.js";
 import { ReceiptError } from "./receipt/errors.js";
 import type { VerifyOptions } from "./verdict.js";
 
@@ -20,7 +20,7 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   level: [`one of ${LEVELS.join(", ")}`, (value) => LEVELS.some((level) => level === value)],
   acceptedRecoveries: [
     'a list of transactions, such as ["3.17"]',
-    (list) => Array.isArray(list) && list.every((id) => typeof id === "string" && readTxId(id) !== undefined),
+    (list) => Array.isArray(list) && list.every(isRecoveryName),
   ],
   isKnownViewer: ["a function", isFunction],
   claims: ["bytes", ArrayBuffer.isView, ["receipt", "witness-proof"]],

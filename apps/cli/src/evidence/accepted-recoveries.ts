@@ -1,15 +1,18 @@
 /** The flag with which a reader, or the maker of a file, accepts a recovery. */
-import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
+import { parseTxId } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Io } from "../io.js";
 
 export function acceptRecoveryOption(): Option {
-  const what = "accept a recovery or restore that you know of, such as 3.17; the verdict still names it (repeatable)";
+  const what =
+    "accept a recovery or restore that you know of, as TRANSACTION@TIME; the verdict still names it (repeatable)";
   return new Option("--accept-recovery <transaction>", what).argParser((text, earlier: string[] = []) => {
     try {
-      return [...earlier, ...text.split(",").map((each) => formatTxId(parseTxId(each)))];
+      const names = text.split(",");
+      for (const name of names) parseTxId(name.replace(/@\d{4}-[\d-]{5}T[\d:.]{12}Z$/, ""));
+      return [...earlier, ...names];
     } catch {
-      throw new InvalidArgumentError("Expected the transaction that the verdict names, such as 3.17.");
+      throw new InvalidArgumentError("Expected a transaction and its time, such as 4.7@2026-03-01T11:05:12.480Z.");
     }
   });
 }
@@ -20,15 +23,4 @@ export function acceptedRecoveriesOf(command: Command, io: Io): readonly string[
   if (source === "config") io.warnLine("sealane: SEALANE_ACCEPT_RECOVERY does not count. Type --accept-recovery.");
   if (source !== "cli") return undefined;
   return command.opts<{ acceptRecovery: string[] }>().acceptRecovery;
-}
-
-/** @returns undefined if all recoveries of the file are accepted. */
-export function lostInRecovery(
-  { recoveries = [] }: { readonly recoveries?: readonly { readonly txId: TxId }[] | undefined },
-  accepted: readonly string[] = [],
-): string | undefined {
-  const open = recoveries.map(({ txId }) => formatTxId(txId)).filter((id) => !accepted.includes(id));
-  if (open.length === 0) return undefined;
-  const advice = `A reader who knows of it gives \`sealane verify\` the flag --accept-recovery ${open.join(",")}`;
-  return `a recovery or a restore may have lost changes of this time. Look for them in other records. ${advice}`;
 }

@@ -1,8 +1,7 @@
 /** Says why a genuine file is not proven, and what its reader can do about that. */
 
-import type { Valid } from "@sealane/verify";
-import { timestampProblems } from "@sealane/verify/internal";
-import { lostInRecovery } from "./accepted-recoveries.js";
+import type { StateFacts, Valid } from "@sealane/verify";
+import { openRecoveries, recoveryName, timestampProblems } from "@sealane/verify/internal";
 import { howToConfirm } from "./check.js";
 
 export const SEE_VERIFY = "`sealane verify` names its limits, and exits with 1 for it";
@@ -35,4 +34,15 @@ export function whyLimited(verdict: Valid, acceptedRecoveries?: readonly string[
   if (verdict.kind === "audit-file" && verdict.facts.hasOtherLogsOnly)
     return "nothing signs the name of an audit log without events. Say which one you want with `sealane verify --log`";
   return OTHER_LIMIT;
+}
+
+/** @returns undefined if all recoveries of the file are accepted. */
+export function lostInRecovery(
+  { recoveries }: Pick<StateFacts, "recoveries">,
+  accepted?: readonly string[],
+): string | undefined {
+  const open = openRecoveries(recoveries, accepted).map(recoveryName);
+  if (open.length === 0) return undefined;
+  const advice = `A reader who knows of it gives \`sealane verify\` the flag --accept-recovery ${open.join(",")}`;
+  return `a recovery or a restore may have lost changes of this time. Look for them in other records. ${advice}`;
 }

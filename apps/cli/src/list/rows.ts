@@ -59,6 +59,8 @@ async function storedPrefix(client: Client, map: string, prefix: string): Promis
   const [first] = (await pageOf(client, map, { limit: "1" })).entries;
   const codec = codecRecordOf(first?.codecs).key;
   const bytes = codec && typedBytes(prefix, codec, "prefix");
+  if (bytes === undefined && Array.isArray(codec) && prefix.startsWith("["))
+    throw new CliError(`the keys of this map are tuples. Give their first parts as JSON, as in --prefix '["ada"]'`);
   return bytes === undefined ? prefix : { base64: base64(bytes) };
 }
 

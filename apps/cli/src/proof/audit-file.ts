@@ -5,7 +5,7 @@ import type { StateFacts, Valid } from "@sealane/verify";
 import { CALLERS_LINE, type Description, visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import type { SubjectFlags } from "../commands/subject.js";
-import { lostInRecovery } from "../evidence/accepted-recoveries.js";
+import { lostInRecovery } from "../evidence/limits.js";
 import { type Io, signalExitCode } from "../io.js";
 import { type NewFile, requireFree, writeNewFile } from "./new-file.js";
 import { progress } from "./progress.js";

@@ -138,7 +138,12 @@ export function changeLine(row: AuditRow): string {
     head,
     copies && `${copies} times`,
   ];
-  const content = [bytesText(key, codecs?.key, JSON.stringify), what, ...more.filter(Boolean)].join(" ");
+  // Further quotes would make the JSON key 7 look like the key "7".
+  const content = [
+    bytesText(key, codecs?.key, codecs?.key === "json" ? String : JSON.stringify),
+    what,
+    ...more.filter(Boolean),
+  ].join(" ");
   return visibleText([formatTxId(txId), iso(time), ...by, ...as, content].join("  "));
 }
 

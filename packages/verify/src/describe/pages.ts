@@ -5,6 +5,7 @@ import type { Asked } from "../asked.js";
 import type { AuditFacts } from "../audit-file/events.js";
 import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, unansweredOf } from "../level.js";
 import type { ProofFacts, Recovery, SidePart, StateFacts } from "../proof/facts.js";
+import { openRecoveries, recoveryName } from "../proof/recovery-name.js";
 import { quoted, visibleText } from "../visible-text.js";
 import { eventWords } from "./events.js";
 import { keyWords } from "./keys.js";
@@ -218,13 +219,13 @@ function isSound({ basis, standing, isSelfContained }: PagedFacts, { isWitnessed
   return isVouched(basis) && (standing !== "former" || (isWitnessed === true && isSelfContained === true));
 }
 
-function hasOpenRecovery({ recoveries = [] }: PagedFacts, { acceptedRecoveries = [] }: Checked): boolean {
-  return recoveries.some(({ txId }) => !acceptedRecoveries.includes(formatTxId(txId)));
+function hasOpenRecovery({ recoveries }: PagedFacts, { acceptedRecoveries }: Checked): boolean {
+  return openRecoveries(recoveries, acceptedRecoveries).length > 0;
 }
 
 function exceptLostIn(accepted: readonly Recovery[]): string {
   if (accepted.length === 0) return "";
-  const names = accepted.map(({ txId }) => formatTxId(txId)).join(", ");
+  const names = accepted.map(recoveryName).join(", ");
   return `, apart from what the accepted ${accepted.length > 1 ? "recoveries" : "recovery"} ${names} may have lost`;
 }
 

@@ -48,7 +48,16 @@ function fits(reading: Reading, asked: string | Uint8Array): boolean {
   // A map that never had an entry has no codec, and lacks every key.
   if (codecs.length === 0)
     return (asked !== "" && decoded(bytes).type === "hex") || fits({ ...reading, codecs: ["plain", "json"] }, asked);
-  if (isSpelledOut(reading, asked.replaceAll(BACKSLASH, "\\"))) return asked.includes(BACKSLASH);
+  if (isSpelledOut(reading, asked)) return false;
+  // JSON has escapes of its own.
+  if (
+    beginsWithText(codecs) &&
+    asked.includes(BACKSLASH) &&
+    (codecs.includes("plain") || !/^[ \t\r\n]*["[]/.test(asked))
+  ) {
+    const meant = asked.replaceAll(BACKSLASH, "\\");
+    if (codecs.some((codec) => standsFor(meant, codec, part, bytes))) return true;
+  }
   // A key that the file shows may spell a number in its own way.
   if (part === "key" && !isEmpty && codecs.includes("json") && equalBytes(utf8(asked), bytes)) return true;
   return codecs.some((codec) => standsFor(asked, codec, part, bytes));
@@ -56,6 +65,10 @@ function fits(reading: Reading, asked: string | Uint8Array): boolean {
 
 /** A reader who copies `a\u200bb` from a list must not hear that those eight letters are absent. */
 function isSpelledOut({ bytes, codecs, isEmpty }: Reading, asked: string): boolean {
-  const isText = codecs.map(firstCodecOf).includes("text");
-  return isEmpty && isText && SHOWN_ESCAPE.test(asked) && equalBytes(utf8(asked), bytes);
+  const hasEscape = SHOWN_ESCAPE.test(asked) || asked.includes(BACKSLASH);
+  return isEmpty && hasEscape && beginsWithText(codecs) && equalBytes(utf8(asked), bytes);
+}
+
+function beginsWithText(codecs: Reading["codecs"]): boolean {
+  return codecs.map(firstCodecOf).includes("text");
 }

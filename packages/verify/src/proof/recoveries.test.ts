@@ -49,8 +49,14 @@ describe("a recovery", () => {
     ]) {
       for (const acceptedRecoveries of [[], ["3.5"], ["4.7"], ["3.5", "3.7"]])
         expect(describe(facts, { acceptedRecoveries }).isWhole).toBe(false);
-      const { title, isWhole } = describe(facts, { acceptedRecoveries: ["3.5", "4.7"] });
-      expect([isWhole, title]).toEqual([true, expect.stringContaining("the accepted recoveries 3.5, 4.7")]);
+      const namesAfter = (ms) =>
+        ["3.5", "4.7"].map((id, at) => `${id}@${new Date(facts.recoveries[at].to + ms).toISOString()}`);
+      for (const acceptedRecoveries of [["3.5", "4.7"], namesAfter(0)]) {
+        const { title, isWhole } = describe(facts, { acceptedRecoveries });
+        expect([isWhole, title]).toEqual([true, expect.stringContaining(`recoveries ${namesAfter(0).join(", ")}`)]);
+      }
+      // Another restore of the same backup has the same transaction.
+      expect(describe(facts, { acceptedRecoveries: namesAfter(1) }).isWhole).toBe(false);
     }
   });
 
