@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "c91caa47d499a85bb5cd7b66f875d48c31a5d501302ede1f9a4d5a319aab0d6f",  # this release
+    "75d75b87cc66a43156daaf71d4852e3f6bfad845ed03b348563f24761476fdd4",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1019,7 +1019,6 @@ DOUBTS = {
     "mixed": "The keys of this map had several codecs in that time, so the same key may have had another form.",
     "unknown": "The file does not name the codec of this map's keys, so your key may have had another form.",
 }
-SHOWN_ESCAPE = re.compile(r"\\u(?!00[2-6]|007[0-9a-e])[0-9a-f]{4}")
 NUMBER = re.compile(r"(?!-0$|-?0\.0{6})-?\d+(\.\d*[1-9])?"
                     r"|-?[1-9](\.\d*[1-9])?e(-([7-9]|[1-9]\d+)|\+(2[1-9]|[3-9]\d|[1-9]\d\d))")
 
@@ -1215,20 +1214,27 @@ def asked_bytes(reading, given):
     return None if is_key else named_bytes(given)
 
 
+def is_spelled_out(reading):
+    """A reader may have copied the quotes or the escapes of a list. The absence of those letters is no answer."""
+    if set(map(first_codec, reading.codecs)) != {"text"}:
+        return False
+    own = decoded(reading.data, "text")["text"]
+    if re.search(r"\\u(?!00[2-6]|007[0-9a-e])[0-9a-f]{4}", own) or named_bytes(own) is not None:
+        return True
+    return re.search(r'^"|\\(?![bfnrt][0-9A-Za-z])', own) and re.fullmatch(r'"?(?:[^"\\]|\\["\\bfnrt])*"?', own)
+
+
 def fits(reading, given):
     data, forms = reading.data, reading.codecs
     if asked_bytes(reading, given) is not None:
         return asked_bytes(reading, given) == data
     if not forms and given and not looks_like_text(data, None):
         return True  # A map that never had an entry lacks every key.
-    # A reader may have copied the escape of a hidden character. The absence of its six letters is no answer.
-    forms = forms or ["plain", "json"]
-    meant, is_text = given.replace("\\u005c", "\\"), "text" in map(first_codec, forms)
-    if reading.is_empty and is_text and (SHOWN_ESCAPE.search(given) or meant != given) and given.encode() == data:
+    if is_spelled_out(reading) and given == f'{{"hex":"{data.hex()}"}}':
+        return True
+    if is_spelled_out(reading) and reading.is_empty and given.encode() == data:
         return False
-    if is_text and ("plain" in forms or not re.match(r'[ \t\r\n]*["\[]', given)):  # JSON has escapes of its own.
-        if any(stands_for(meant, each, reading.part, data) for each in forms):
-            return True
+    forms = forms or ["plain", "json"]
     if reading.part == "key" and not reading.is_empty and "json" in forms and given.encode() == data:
         return True
     return any(stands_for(given, each, reading.part, data) for each in forms)
@@ -1750,11 +1756,14 @@ def check_question(facts, asked):
         if reading and name == reading.part:
             need(reading.doubt != "foreign", f"the codec of that map never writes the bytes of its {name}")
             is_answer = fits(reading, wanted.decode())
+            need(is_answer or wanted != reading.data or not is_spelled_out(reading),
+                 f"its {name} takes your quotes or escapes literally. Ask for a file about the text that they stand "
+                 f'for. If you mean exactly what you have typed, give the {name} as {{"hex":"{wanted.hex()}"}}')
         need(is_answer, f"the file answers another question: its {name} is not the one that you gave")
 
 
 def recovery_name(recovery):
-    """Two restores of one backup get the same transaction, so the full name also has the time."""
+    """Two restores of one backup get the same transaction, so the name also has the time."""
     return recovery.txId.text + ("" if recovery.end is None else f"@{iso(recovery.end)}")
 
 
@@ -1911,8 +1920,7 @@ def verdict_of(options, on_row):
     of_policy = policy and ("recorded" if policy.quorum == "none" else "witnessed")
     for demanded in filter(None, (options.level, of_policy)):
         need(rank(facts.level) >= rank(demanded), f"the file is only {facts.level}, and you demand {demanded}")
-    accepted = [each for each in getattr(facts, "recoveries", [])
-                if {each.txId.text, recovery_name(each)} & set(options.accept_recovery)]
+    accepted = [each for each in getattr(facts, "recoveries", []) if recovery_name(each) in options.accept_recovery]
     limits = limits_of(facts, asked, accepted)
     return {"ok": not limits, "result": "limited" if limits else "proven", "level": facts.level, "kind": facts.kind,
             **shown(facts, FACT_NAMES), **({"fingerprint": " ".join(trust.keys)} if trust else {}),
@@ -2002,7 +2010,7 @@ def date_or_transaction(given):
 
 def recovery_names(given):
     for name in given.split(","):
-        tx_id(re.sub(r"@[0-9]{4}-[0-9-]{5}T[0-9:.]{12}Z\Z", "", name))
+        need(tx_id(re.sub(r"@[0-9]{4}-[0-9-]{5}T[0-9:.]{12}Z\Z", "", name)).seqno > 0, "no entry has the seqno 0")
     return given.split(",")
 
 

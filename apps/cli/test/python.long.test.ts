@@ -102,7 +102,6 @@ test("options that are empty, repeated or wrong have the same effect", async () 
     ...{ key: "a1", map: "records", prefix: "a", log: "shop", table: "t", from: iso(1), to: iso(9), at: iso(1.5) },
     ...{ level: "recorded", policy, with: identities, "service-cert": certificates[0], "accept-recovery": "3.1" },
   };
-  const recovery = /"recoveries":.*?"entry":.*?"txId":"([\d.]+)"/.exec(FILES.recovery)[1];
   await expectSame([
     ...Object.entries(values).flatMap(([name, value]) =>
       [[""], ["--"], [value, `--${name}=${value}`]].map((words) => caseOf("proof", [`--${name}`, ...words])),
@@ -119,9 +118,6 @@ test("options that are empty, repeated or wrong have the same effect", async () 
         saved(pem),
       ]),
     ].map((flags) => caseOf("proof", flags)),
-    ...[recovery, `2.1,${recovery}`, "2.1", `${recovery}@`, `${recovery}@2001-01-01T00:00:00.000Z`].map((id) =>
-      caseOf("recovery", ["--accept-recovery", id]),
-    ),
     ...["--log=shop", "--log=bank", "--map=audit", "--table=t", "--key=shop", `--at=${iso(9)}`].map((flag) =>
       caseOf("log", [flag]),
     ),
@@ -131,6 +127,16 @@ test("options that are empty, repeated or wrong have the same effect", async () 
     ["no evidence", [policy]],
     ["no certificate", [saved(proof), "--policy", identities]],
   ]);
+});
+
+test("a recovery passes only by the name that the command suggests", async () => {
+  const { err } = await command(["verify", ...caseOf("recovery", [])[1]]);
+  const [, name, transaction] = /--accept-recovery (([\d.]+)@\S+Z)/.exec(err);
+  const outcomes = (...names) => expectSame(names.map((each) => caseOf("recovery", ["--accept-recovery", each])));
+  expect(await outcomes(name, `2.1,${name}`)).toEqual(new Set(["proven recorded 0"]));
+  const others = [transaction, "2.1", `${transaction}@2001-01-01T00:00:00.000Z`];
+  expect(await outcomes(...others)).toEqual(new Set(["limited recorded 1"]));
+  expect(await outcomes(`${transaction}@`, "2.0")).toEqual(new Set(["unchecked 2"]));
 });
 
 const STAMP = '{"checkpoint":"","token":"AA==","path":[]}';

@@ -75,16 +75,31 @@ test("a key in today's form is not absent at a time when it had another one", as
   expect((await check("key=%22abc%22", asked)).title).toContain("for as long as the keys had the codec json");
 });
 
-test("a key that was copied with the escape of a hidden character does not pass as absent", async () => {
+test.each([
+  ["a\u200bb", String.raw`a\u200bb`],
+  ["C:\\x", String.raw`C:\\x`],
+  ['a"b', String.raw`a\"b`],
+  ["a\r", String.raw`a\r`],
+  ["a b", '"a b"'],
+  ["7", '{"hex":"37"}'],
+])("the key %j does not pass as absent in the spelling %s", async (key, spelling) => {
   const { change, check } = shop();
-  change((tx) => tx.map(orders(utf8Text)).put("a\u200bb", 1));
-  const spelled = (key) => check("key=a%5Cu200bb&record=true", { map: "orders", key });
-  expect((await spelled("a\\u200bb")).reason).toContain("Type the hidden character itself");
-  expect((await spelled("a\\u005cu200bb")).result).toBe("proven");
-  change((tx) => tx.map(orders(utf8Text)).put("a\\u200bb", 1));
-  for (const key of ["a\\u200bb", "a\\u005cu200bb"]) expect((await spelled(key)).result).toBe("proven");
-  const asked = { map: "orders", key: "a\\u005cu200bb" };
-  expect((await check("key=a%5Cu005cu200bb&record=true", asked)).result).toBe("refused");
+  change((tx) => tx.map(orders(utf8Text)).put(key, 1));
+  const verdict = (made, key) => check(`key=${encodeURIComponent(made)}&record=true`, { map: "orders", key });
+  const [, advised] = /give the key as (.*)/.exec((await verdict(spelling, spelling)).reason);
+  expect((await verdict(spelling, advised)).result).toBe("proven");
+  expect((await verdict(advised, advised)).result).toBe("refused");
+  change((tx) => tx.map(orders(utf8Text)).put(spelling, 1));
+  for (const typed of [spelling, advised]) expect((await verdict(spelling, typed)).result).toBe("proven");
+});
+
+test("the names of Windows pass as absent, and a verdict spells no other key like them", async () => {
+  const { change, check } = shop();
+  change((tx) => tx.map(orders(utf8Text)).put("CORP\tom", 1));
+  const verdict = (key) => check(`key=${encodeURIComponent(key)}&record=true`, { map: "orders", key });
+  for (const key of [String.raw`CORP\tom`, String.raw`C:\new\x`, String.raw`\\host\share`, '15"', '"Ada" King'])
+    expect((await verdict(key)).result).toBe("proven");
+  expect((await verdict("CORP\tom")).fields.map(({ text }) => text)).toContain(String.raw`"CORP\u0009om"`);
 });
 
 test("the text of a list is no prefix of a tuple", () => {

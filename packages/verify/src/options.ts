@@ -1,8 +1,8 @@
 /** Makes sure that neither a typo nor the kind of a file lets a demand go unchecked. */
 import { fieldsOf } from "@sealane/wire";
+import { isRecoveryName } from "@sealane/wire/internal";
 import { KIND_NAMES, type Kind } from "./kinds.js";
 import { LEVELS } from "./level.js";
-import { isRecoveryName } from "./proof/recovery-name.js";
 import { ReceiptError } from "./receipt/errors.js";
 import type { VerifyOptions } from "./verdict.js";
 
@@ -19,7 +19,7 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   asked: ["{ map?, key?, prefix?, log?, table?, since?, until?, at? }, with times in ms", isAsked],
   level: [`one of ${LEVELS.join(", ")}`, (value) => LEVELS.some((level) => level === value)],
   acceptedRecoveries: [
-    'a list of transactions, such as ["3.17"]',
+    'a list of transactions with their times, such as ["4.7@2026-03-01T11:05:12.480Z"]',
     (list) => Array.isArray(list) && list.every(isRecoveryName),
   ],
   isKnownViewer: ["a function", isFunction],

@@ -29,9 +29,9 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
   /** Demands that every part of the file reaches this level. */
   readonly level?: Level | undefined;
   /**
-   * The recoveries or restores that you know of, such as "4.7@2026-03-01T11:05:12.480Z". They no
-   * longer make a file `limited`, and the title still names them. The transaction alone, "4.7",
-   * accepts every restore of that backup.
+   * The recoveries or restores that you know of, such as "4.7@2026-03-01T11:05:12.480Z". That is
+   * the `txId` of a recovery and its `to`, if it has one. They no longer make a file `limited`, and
+   * the title still names them.
    */
   readonly acceptedRecoveries?: readonly string[] | undefined;
   /** Demands a known page in an auditor's file, as by `isOwnViewer` of `@sealane/receipt`. */

@@ -5,7 +5,7 @@
 import { SeededRandom } from "@sealane/sim";
 import { inheritTimestamps } from "@sealane/verify/internal";
 import { parseCheckpoint, readNote } from "@sealane/verify/parts";
-import { formatTxId } from "@sealane/wire";
+import { recoveryName } from "@sealane/wire/internal";
 import { expect } from "vitest";
 import { found } from "../src/founding.js";
 import { Model } from "../src/model.js";
@@ -125,7 +125,7 @@ class Office {
   /** The auditor knows of the restore. */
   async verdictOn(file: string, pauseMsMax = ALLOWED_MS) {
     const { recoveries } = (await verdictOf(this.service, file)).facts;
-    const acceptedRecoveries = recoveries?.map(({ txId }) => formatTxId(txId));
+    const acceptedRecoveries = recoveries?.map(recoveryName);
     return verdictOf(this.service, await stamped(file, this.world), {
       delayMsMax: ALLOWED_MS,
       pauseMsMax,

@@ -1,19 +1,15 @@
 /** The flag with which a reader, or the maker of a file, accepts a recovery. */
-import { parseTxId } from "@sealane/wire";
+import { isRecoveryName } from "@sealane/wire/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Io } from "../io.js";
 
 export function acceptRecoveryOption(): Option {
   const what =
     "accept a recovery or restore that you know of, as TRANSACTION@TIME; the verdict still names it (repeatable)";
-  return new Option("--accept-recovery <transaction>", what).argParser((text, earlier: string[] = []) => {
-    try {
-      const names = text.split(",");
-      for (const name of names) parseTxId(name.replace(/@\d{4}-[\d-]{5}T[\d:.]{12}Z$/, ""));
-      return [...earlier, ...names];
-    } catch {
-      throw new InvalidArgumentError("Expected a transaction and its time, such as 4.7@2026-03-01T11:05:12.480Z.");
-    }
+  return new Option("--accept-recovery <name>", what).argParser((text, earlier: string[] = []) => {
+    const names = text.split(",");
+    if (names.every(isRecoveryName)) return [...earlier, ...names];
+    throw new InvalidArgumentError("Expected a transaction and its time, such as 4.7@2026-03-01T11:05:12.480Z.");
   });
 }
 

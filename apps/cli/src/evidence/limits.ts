@@ -1,7 +1,8 @@
 /** Says why a genuine file is not proven, and what its reader can do about that. */
 
 import type { StateFacts, Valid } from "@sealane/verify";
-import { openRecoveries, recoveryName, timestampProblems } from "@sealane/verify/internal";
+import { openRecoveries, timestampProblems } from "@sealane/verify/internal";
+import { recoveryName } from "@sealane/wire/internal";
 import { howToConfirm } from "./check.js";
 
 export const SEE_VERIFY = "`sealane verify` names its limits, and exits with 1 for it";

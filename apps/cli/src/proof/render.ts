@@ -1,7 +1,7 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
 
 import type { Valid, VerifyOptions } from "@sealane/verify";
-import { describeFinding, type KeyPart, namedBytes, RECORDS_MAP } from "@sealane/verify/internal";
+import { describeFinding, type KeyPart, namedBytes, RECORDS_MAP, withLongEscapes } from "@sealane/verify/internal";
 import type { AuditFacts, AuditRow, Description, StateFacts } from "@sealane/verify/parts";
 import { cellText, decoded, iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
 import { type CodecForm, equalBytes, formatTxId, hex } from "@sealane/wire";
@@ -139,11 +139,10 @@ export function changeLine(row: AuditRow): string {
     copies && `${copies} times`,
   ];
   // Further quotes would make the JSON key 7 look like the key "7".
-  const content = [
-    bytesText(key, codecs?.key, codecs?.key === "json" ? String : JSON.stringify),
-    what,
-    ...more.filter(Boolean),
-  ].join(" ");
+  const name = bytesText(key, codecs?.key, (text) =>
+    codecs?.key === "json" ? text : withLongEscapes(JSON.stringify(text)),
+  );
+  const content = [name, what, ...more.filter(Boolean)].join(" ");
   return visibleText([formatTxId(txId), iso(time), ...by, ...as, content].join("  "));
 }
 

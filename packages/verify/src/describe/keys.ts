@@ -3,6 +3,7 @@ import type { Asked } from "../asked.js";
 import { askedBytes, keyText } from "../keys/asked-key.js";
 import { codecsText, RECORDS_MAP } from "../keys/key-codec.js";
 import { type Reading, readingOf } from "../keys/reading.js";
+import { withLongEscapes } from "../keys/spelled-key.js";
 import { typedText } from "../keys/typed-key.js";
 import type { PagedFacts } from "../level.js";
 import { quoted } from "../visible-text.js";
@@ -26,7 +27,7 @@ export function keyWords(facts: PagedFacts, asked: Asked = {}): KeyWords {
   const { part, bytes, codecs, isEmpty } = reading;
   const isWholeMap = part === "prefix" && bytes.length === 0;
   const words = {
-    fields: isWholeMap ? [] : [keyField(reading)],
+    fields: isWholeMap ? [] : [spelled(keyField(reading))],
     name: keyText(reading),
     inMap: facts.map === RECORDS_MAP ? "" : ` in the map ${quoted(facts.map)}`,
     doubt: "",
@@ -52,6 +53,10 @@ export function keyWords(facts: PagedFacts, asked: Asked = {}): KeyWords {
       ? `The keys of this map have had the codecs ${codecsText(codecs)}. Ask for the whole map, or for a time with one codec and the ${part} as it was then.`
       : `The file does not name the codec of this map's keys. A new file or a check against the service can name a built-in one. If you know the bytes of your ${part}, ask for them as {"hex":"…"}.`;
   return { ...words, doubt: `, but this ${part} may have had another form`, parts: [limit(advice)] };
+}
+
+function spelled(shown: Field): Field {
+  return shown.label.endsWith("(JSON string)") ? { ...shown, text: withLongEscapes(shown.text) } : shown;
 }
 
 function keyField(reading: Reading): Field {

@@ -1,11 +1,12 @@
 /** Puts proofs, periods and states into words. Each headline ends with its level. */
 
 import { formatTxId, PROGRAM_SUFFIX } from "@sealane/wire";
+import { recoveryName } from "@sealane/wire/internal";
 import type { Asked } from "../asked.js";
 import type { AuditFacts } from "../audit-file/events.js";
 import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, unansweredOf } from "../level.js";
 import type { ProofFacts, Recovery, SidePart, StateFacts } from "../proof/facts.js";
-import { openRecoveries, recoveryName } from "../proof/recovery-name.js";
+import { openRecoveries } from "../proof/open-recoveries.js";
 import { quoted, visibleText } from "../visible-text.js";
 import { eventWords } from "./events.js";
 import { keyWords } from "./keys.js";

@@ -4,11 +4,8 @@ import { decoded } from "../proof/decoded.js";
 import { quoted, visibleText } from "../visible-text.js";
 import { codecsText } from "./key-codec.js";
 import { firstCodecOf, type Reading } from "./reading.js";
+import { looksSpelled, withLongEscapes } from "./spelled-key.js";
 import { namedBytes, standsFor, typedText } from "./typed-key.js";
-
-/** Lists and verdicts spell hidden characters so. They never do that for printable ASCII. */
-const SHOWN_ESCAPE = /\\u(?!00[2-6]|007[0-9a-e])[0-9a-f]{4}/;
-const BACKSLASH = "\\u005c";
 
 /** @returns Why the file is about another one. Undefined if it fits. */
 export function keyDifference(reading: Reading, asked: string | Uint8Array): string | undefined {
@@ -16,8 +13,8 @@ export function keyDifference(reading: Reading, asked: string | Uint8Array): str
   if (doubt === "foreign")
     return `its ${part} is 0x${hex(bytes)}, and the keys of that map had the codec ${codecsText(codecs)} then, which never writes those bytes`;
   if (fits(reading, asked)) return undefined;
-  if (typeof asked === "string" && isSpelledOut(reading, asked))
-    return `its ${part} has a real backslash where you have typed an escape. Type the hidden character itself, or ${BACKSLASH} for a backslash`;
+  if (typeof asked === "string" && isSpelledOut(reading) && equalBytes(utf8(asked), bytes))
+    return `its ${part} takes your quotes or escapes literally. Ask for a file about the text that they stand for. If you mean exactly what you have typed, give the ${part} as {"hex":"${hex(bytes)}"}`;
   const wanted = typeof asked === "string" ? quoted(asked) : keyText({ ...reading, bytes: asked });
   const difference = `its ${part} is ${keyText(reading)}, but you asked for ${wanted}`;
   if (asked.length === 0 || bytes.length === 0 || codecs.every((codec) => codec === "plain")) return difference;
@@ -38,37 +35,26 @@ export function keyText({ part, bytes, codecs, doubt }: Reading): string {
   const [typed] = codecs.flatMap((codec) => (codec === "text" ? [] : (typedText(bytes, codec, part) ?? [])));
   if (typed !== undefined && bytes.length > 0 && !equalBytes(utf8(typed), bytes)) return visibleText(typed);
   const { type, text } = decoded(bytes, doubt === "foreign" ? "bytes" : undefined);
-  return type === "hex" ? `0x${text}` : quoted(text);
+  return type === "hex" ? `0x${text}` : withLongEscapes(quoted(text));
 }
 
 function fits(reading: Reading, asked: string | Uint8Array): boolean {
   const { part, bytes, codecs, isEmpty } = reading;
   const named = askedBytes(reading, asked);
   if (named !== undefined || typeof asked !== "string") return named !== undefined && equalBytes(named, bytes);
+  if (isSpelledOut(reading)) {
+    if (asked === `{"hex":"${hex(bytes)}"}`) return true;
+    if (isEmpty && equalBytes(utf8(asked), bytes)) return false;
+  }
   // A map that never had an entry has no codec, and lacks every key.
   if (codecs.length === 0)
     return (asked !== "" && decoded(bytes).type === "hex") || fits({ ...reading, codecs: ["plain", "json"] }, asked);
-  if (isSpelledOut(reading, asked)) return false;
-  // JSON has escapes of its own.
-  if (
-    beginsWithText(codecs) &&
-    asked.includes(BACKSLASH) &&
-    (codecs.includes("plain") || !/^[ \t\r\n]*["[]/.test(asked))
-  ) {
-    const meant = asked.replaceAll(BACKSLASH, "\\");
-    if (codecs.some((codec) => standsFor(meant, codec, part, bytes))) return true;
-  }
   // A key that the file shows may spell a number in its own way.
   if (part === "key" && !isEmpty && codecs.includes("json") && equalBytes(utf8(asked), bytes)) return true;
   return codecs.some((codec) => standsFor(asked, codec, part, bytes));
 }
 
-/** A reader who copies `a\u200bb` from a list must not hear that those eight letters are absent. */
-function isSpelledOut({ bytes, codecs, isEmpty }: Reading, asked: string): boolean {
-  const hasEscape = SHOWN_ESCAPE.test(asked) || asked.includes(BACKSLASH);
-  return isEmpty && hasEscape && beginsWithText(codecs) && equalBytes(utf8(asked), bytes);
-}
-
-function beginsWithText(codecs: Reading["codecs"]): boolean {
-  return codecs.map(firstCodecOf).includes("text");
+function isSpelledOut({ bytes, codecs }: Reading): boolean {
+  const isText = codecs.length > 0 && codecs.every((codec) => firstCodecOf(codec) === "text");
+  return isText && looksSpelled(decoded(bytes, "text").text);
 }

@@ -47,16 +47,15 @@ describe("a recovery", () => {
       [describeProof, await verifyProof(own.proof("m", "never"), trust)],
       [describeExport, (await checkExport(own.pages("m", 0, 10_000))).facts],
     ]) {
-      for (const acceptedRecoveries of [[], ["3.5"], ["4.7"], ["3.5", "3.7"]])
-        expect(describe(facts, { acceptedRecoveries }).isWhole).toBe(false);
       const namesAfter = (ms) =>
         ["3.5", "4.7"].map((id, at) => `${id}@${new Date(facts.recoveries[at].to + ms).toISOString()}`);
-      for (const acceptedRecoveries of [["3.5", "4.7"], namesAfter(0)]) {
-        const { title, isWhole } = describe(facts, { acceptedRecoveries });
-        expect([isWhole, title]).toEqual([true, expect.stringContaining(`recoveries ${namesAfter(0).join(", ")}`)]);
-      }
+      const [first, second] = namesAfter(0);
       // Another restore of the same backup has the same transaction.
-      expect(describe(facts, { acceptedRecoveries: namesAfter(1) }).isWhole).toBe(false);
+      const others = [namesAfter(1), ["3.5", "4.7"], [first, second.replace("4.7", "3.7")]];
+      for (const acceptedRecoveries of [[], [first], [second], ...others])
+        expect(describe(facts, { acceptedRecoveries }).isWhole).toBe(false);
+      const { title, isWhole } = describe(facts, { acceptedRecoveries: [first, second] });
+      expect([isWhole, title]).toEqual([true, expect.stringContaining(`recoveries ${first}, ${second}`)]);
     }
   });
 

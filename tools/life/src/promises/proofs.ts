@@ -2,6 +2,7 @@
 import type { ProvingClient } from "@sealane/client";
 import { type Valid, verify } from "@sealane/verify";
 import { formatTxId } from "@sealane/wire";
+import { recoveryName } from "@sealane/wire/internal";
 import type { Change } from "../model.js";
 import { DEED, KEYS, type Service } from "../service.js";
 import { provenRow, requireNamed, rowOf, same } from "./evidence.js";
@@ -33,7 +34,7 @@ export function proofs(service: Service): Check {
   /** An empty answer fits only its own question, and passes once all recoveries are accepted. */
   async function checkAbsent(client: ProvingClient): Promise<void> {
     const { proof, facts } = await client.proof(historyOf(NOBODY), { crypto });
-    const acceptedRecoveries = facts.recoveries?.map(({ txId }) => formatTxId(txId));
+    const acceptedRecoveries = facts.recoveries?.map(recoveryName);
     const options = { serviceCertificate: world.certificate, crypto, acceptedRecoveries };
     const results: string[] = [];
     for (const asked of [{ map: facts.map, key: NOBODY }, { key: NOBODY }])

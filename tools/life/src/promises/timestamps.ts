@@ -3,7 +3,7 @@ import { ok } from "node:assert";
 import { Proofs, type RecordsClient } from "@sealane/client";
 import { type Valid, verify } from "@sealane/verify";
 import { addWitnesses, readNote, timestampsFor } from "@sealane/verify/parts";
-import { formatTxId } from "@sealane/wire";
+import { recoveryName } from "@sealane/wire/internal";
 import type { Change } from "../model.js";
 import type { Service } from "../service.js";
 import { Refusal, type World } from "../world.js";
@@ -73,7 +73,7 @@ export class Timestamps implements Check {
 
     const { result, title, dated } = await verdictOf(this.#service, file, {
       delayMsMax: Math.max(ofEnd, ...delays),
-      acceptedRecoveries: facts.recoveries?.map(({ txId }) => formatTxId(txId)),
+      acceptedRecoveries: facts.recoveries?.map(recoveryName),
     });
     ok(dated?.end?.type === "stamped", `${about} has no time stamp for its end`);
     const { slowest, stamped: count, end } = dated;
