@@ -33,7 +33,7 @@ export function addList(program: Command, io: Io): void {
     const { mapRows, recordRows, upTo } = await import("../list/rows.js");
     const { printRows } = await import("../list/print.js");
     await withService(flags, (client) => {
-      const rows = map === undefined ? recordRows(client, prefix) : mapRows(client, map, prefix);
+      const rows = map === undefined ? recordRows(client, prefix) : mapRows(io, client, map, prefix);
       return printRows(io, upTo(rows, limit), format, map === undefined);
     });
   });

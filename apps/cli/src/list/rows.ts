@@ -1,10 +1,11 @@
 /** Reads what `sealane list` prints. It holds one page in memory. */
 import type { Client } from "@sealane/client";
-import { typedBytes } from "@sealane/verify/internal";
+import { firstCodecOf, typedBytes } from "@sealane/verify/internal";
 import { decoded, decodedJson } from "@sealane/verify/parts";
-import { base64, type CodecForms, codecRecordOf, errorCode } from "@sealane/wire";
+import { base64, type CodecForms, codecRecordOf, equalBytes, errorCode, utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { bytesOf, type Content } from "../history/stored-change.js";
+import type { Io } from "../io.js";
 
 const PAGE_ENTRIES = "1000";
 /** An error names at most this many maps. */
@@ -38,8 +39,8 @@ export async function noRecords(client: Client, advice: string, cause: unknown):
   return new CliError(`this application has no records. ${advice}${maps}`, { cause });
 }
 
-export async function* mapRows(client: Client, map: string, prefix: string | undefined): AsyncGenerator<Row> {
-  const start = prefix ? parameter("prefix", await storedPrefix(client, map, prefix)) : {};
+export async function* mapRows(io: Io, client: Client, map: string, prefix: string | undefined): AsyncGenerator<Row> {
+  const start = prefix ? parameter("prefix", await storedPrefix(io, client, map, prefix)) : {};
   for (let after = {}, isFirst = true; ; isFirst = false) {
     const query = { ...start, limit: PAGE_ENTRIES, ...after };
     const { entries, next } = await pageOf(client, map, query);
@@ -54,14 +55,22 @@ export async function* mapRows(client: Client, map: string, prefix: string | und
 }
 
 /** Encodes a prefix as a proof does, unless stored keys begin with the text itself. */
-async function storedPrefix(client: Client, map: string, prefix: string): Promise<Content> {
-  if ((await pageOf(client, map, { prefix, limit: "1" })).entries.length > 0) return prefix;
+async function storedPrefix(io: Io, client: Client, map: string, prefix: string): Promise<Content> {
   const [first] = (await pageOf(client, map, { limit: "1" })).entries;
   const codec = codecRecordOf(first?.codecs).key;
-  const bytes = codec && typedBytes(prefix, codec, "prefix");
-  if (bytes === undefined && Array.isArray(codec) && prefix.startsWith("["))
+  if (codec === undefined) return prefix;
+  const bytes = typedBytes(prefix, codec, "prefix");
+  const encoded = bytes && { base64: base64(bytes) };
+  // The byte of the digit 7 is also the first one of the number 55.
+  const isNumber = firstCodecOf(codec) === "u64" || firstCodecOf(codec) === "integer";
+  if (encoded && (isNumber || equalBytes(bytes, utf8(prefix)))) return encoded;
+  if ((await pageOf(client, map, { prefix, limit: "1" })).entries.length > 0) {
+    if (encoded) io.warnLine("sealane: these keys begin with the text of --prefix. A proof would encode it first.");
+    return prefix;
+  }
+  if (encoded === undefined && Array.isArray(codec) && prefix.startsWith("["))
     throw new CliError(`the keys of this map are tuples. Give their first parts as JSON, as in --prefix '["ada"]'`);
-  return bytes === undefined ? prefix : { base64: base64(bytes) };
+  return encoded ?? prefix;
 }
 
 async function pageOf(client: Client, map: string, query: Record<string, string>): Promise<MapPage> {
