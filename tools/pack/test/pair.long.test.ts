@@ -1,14 +1,17 @@
 /** Runs `examples/pair` outside the clone, with nothing but five packed packages. */
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { freePorts } from "../../../packages/node/src/testing.js";
+import { readManifest } from "../src/layout.js";
 import { ROOT, sh } from "./machine.js";
 import { decrypt, entriesIn, recordingProxy, runPair } from "./pair-node.js";
 
 const PACKAGES = ["channel", "consensus", "crypto", "transport", "wire"];
 const cwd = fs.mkdtempSync(join(tmpdir(), "sealane-pair-"));
+/** A step ends before its hook does, so that the failure names it. */
+const timeout = 240_000;
 const run = (...args) => runPair(cwd, ...args);
 const read = (path: string) => fs.readFileSync(join(cwd, path));
 
@@ -24,11 +27,26 @@ async function refusal(...args): Promise<string> {
   return output;
 }
 
+/** Packs the libraries that the packages declare, as this clone has installed them. */
+async function packLibraries(): Promise<void> {
+  for (const name of PACKAGES) {
+    const folder = join(ROOT, "packages", name);
+    for (const library of Object.keys(readManifest(folder).dependencies ?? {})) {
+      if (library.startsWith("@sealane/")) continue;
+      const path = fs.realpathSync(join(folder, "node_modules", library));
+      // A copy has no hard links, which npm would leave out.
+      await sh(`cp -R "${path}" package && tar -czf ${basename(path)}.tgz package && rm -r package`, { cwd });
+    }
+  }
+}
+
 beforeAll(async () => {
   const filters = PACKAGES.map((name) => `--filter @sealane/${name}`).join(" ");
-  await sh(`npx --prefer-offline -y pnpm@12 ${filters} pack --pack-destination "${cwd}"`, { cwd: ROOT });
+  await sh(`npx --prefer-offline -y pnpm@12 ${filters} pack --pack-destination "${cwd}"`, { cwd: ROOT, timeout });
+  await packLibraries();
   fs.writeFileSync(join(cwd, "package.json"), '{ "type": "module" }');
-  await sh(`npm install --prefer-offline ./*.tgz && cp "${ROOT}"/examples/pair/dist/*.js .`, { cwd });
+  // Online, npm asks the registry for each of our own names, and waits for its refusal.
+  await sh(`npm install --offline --cache cache ./*.tgz && cp "${ROOT}"/examples/pair/dist/*.js .`, { cwd, timeout });
 });
 
 afterAll(() => fs.rmSync(cwd, { recursive: true, force: true }));
