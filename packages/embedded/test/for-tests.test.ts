@@ -52,6 +52,13 @@ test("each change gets the time of the clock, which may jump by years and stand 
   await expect(ledger.proof("a", { at: new Date(now.getTime() + 2) })).rejects.toThrow("is in the future");
 });
 
+test("a recorded report that waits for a standing clock names that reason", async () => {
+  const ledger = await opened(await newFolder(), { clock: () => Date.UTC(2020, 5) });
+  await ledger.put("a", 1);
+  const report = ledger.report({ record: true, timeoutMs: 500 });
+  await expect(report).rejects.toThrow('until "clock" has passed its end');
+});
+
 test("a clock that is behind the ledger causes a warning", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());

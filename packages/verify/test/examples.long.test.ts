@@ -46,10 +46,14 @@ test.each(examples)("$name is limited for a reader whose time is earlier than th
 });
 
 /** Saves the files, and checks each with these arguments. */
-function inPython(cases: readonly (readonly [file: string | Buffer, ...flags: string[]])[], ownPolicy = policy) {
+function inPython(
+  cases: readonly (readonly [file: string | Buffer, ...flags: string[]])[],
+  ownPolicy = policy,
+  certificate = serviceCertificate,
+) {
   const folder = mkdtempSync(join(tmpdir(), "sealane-examples-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  writeFileSync(join(folder, "service.pem"), serviceCertificate);
+  writeFileSync(join(folder, "service.pem"), certificate);
   writeFileSync(join(folder, "policy.txt"), ownPolicy);
   for (const [index, [file]] of cases.entries()) writeFileSync(join(folder, `${index}`), file);
   const all = cases.map(([, ...flags], index) => [`${index}`, "--service-cert", "service.pem", ...flags]);
@@ -84,6 +88,16 @@ test("Python reads a day as the command does, and refuses another question", () 
   expect(found.map(({ ok }) => ok)).toEqual([true, true, true, false, false, false, false]);
   const row = { time: "2026-03-01T09:30:00.000Z", txId: "2.2", caller: "ada", key: "invoice-1", value: "100" };
   expect([found[0].rows, found[2].change]).toEqual([[row], row]);
+});
+
+test("the proof of version 3 answers only its own question", async () => {
+  const [file, certificate] = [blockOf("A proof of version 3"), blockOf("The certificate of that ledger")];
+  const questions = [{ map: "orders", key: "8" }, { map: "orders", key: '"8"' }, { key: "8" }];
+  const flagsOf = (asked) => Object.entries(asked).map(([name, value]) => `--${name}=${value}`);
+  const cases = questions.map((asked) => [file, ...flagsOf(asked)] as const);
+  const ours = await Promise.all(questions.map((asked) => verify(file, { serviceCertificate: certificate, asked })));
+  for (const verdicts of [ours, inPython(cases, policy, certificate)])
+    expect(verdicts.map(({ result }) => result)).toEqual(["proven", "refused", "refused"]);
 });
 
 test("both verifiers skip blanks at line ends, and read a policy whose lines end with CR", async () => {
