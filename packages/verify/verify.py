@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "75d75b87cc66a43156daaf71d4852e3f6bfad845ed03b348563f24761476fdd4",  # this release
+    "5b106de49a7b81e03ce56560835a7762a3ec20f65dde4db1e5ff4049370d72fa",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -760,6 +760,8 @@ class Pages:
     def add_leaf(self, tree, entry, nonce):
         leaf = leaf_of(entry, nonce)
         need(self.leaves.setdefault(entry.txId.seqno, leaf) == leaf, "two transactions have one seqno")
+        if entry.txId.seqno == tree.size - 1 and not entry.hashes:
+            return  # The entry of one recovery is also the last one before the next.
         tree.cover(entry.txId.seqno, entry.hashes)
         tree.add(leaf)
 
@@ -1221,6 +1223,8 @@ def is_spelled_out(reading):
     own = decoded(reading.data, "text")["text"]
     if re.search(r"\\u(?!00[2-6]|007[0-9a-e])[0-9a-f]{4}", own) or named_bytes(own) is not None:
         return True
+    if re.search(r"""^".*"\Z|^'[=+@-]|^\ufeff|\r\Z""", own, re.S):  # CSV and Windows add these.
+        return True
     return re.search(r'^"|\\(?![bfnrt][0-9A-Za-z])', own) and re.fullmatch(r'"?(?:[^"\\]|\\["\\bfnrt])*"?', own)
 
 
@@ -1235,9 +1239,17 @@ def fits(reading, given):
     if is_spelled_out(reading) and reading.is_empty and given.encode() == data:
         return False
     forms = forms or ["plain", "json"]
+    if re.fullmatch(r'"(?![-0-9\[{ ]|(true|false|null)")[^"\\]*[^"\\ ]"', given):  # No list adds these quotes.
+        forms = ["plain" if each == "text" else each for each in forms]
     if reading.part == "key" and not reading.is_empty and "json" in forms and given.encode() == data:
         return True
     return any(stands_for(given, each, reading.part, data) for each in forms)
+
+
+def typed_row_key(columns):
+    """No two rows of a table get the same text."""
+    values = [json.loads(each) if each[0] == '"' else each for each in columns.values()]
+    return normal_json(values) if len(values) > 1 and any("," in each for each in values) else ",".join(values)
 
 
 # Kinds of file. Each function returns the facts with their level (P 9).
@@ -1613,7 +1625,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     if table is not None:
         facts.table = table
     if scope.tag is not None:
-        facts.key = ",".join(json.loads(each) if each[0] == '"' else each for each in (key or {}).values()).encode()
+        facts.key = typed_row_key(key or {}).encode()
     facts.doubts = ["A restore of the database has lost events."] if counts.get("lost") else []
     if scope.stateOf is None:
         facts.doubts += doubts_of_period(facts, notices, own, scope, key)
@@ -1757,8 +1769,12 @@ def check_question(facts, asked):
             need(reading.doubt != "foreign", f"the codec of that map never writes the bytes of its {name}")
             is_answer = fits(reading, wanted.decode())
             need(is_answer or wanted != reading.data or not is_spelled_out(reading),
-                 f"its {name} takes your quotes or escapes literally. Ask for a file about the text that they stand "
-                 f'for. If you mean exactly what you have typed, give the {name} as {{"hex":"{wanted.hex()}"}}')
+                 f"its {name} takes your quotes, escapes or line end literally. Ask for a file about the text that "
+                 f'they stand for. If you mean exactly what you have typed, give the {name} as '
+                 f'{{"hex":"{wanted.hex()}"}}')
+        elif name == "key" and hasattr(facts, "key"):
+            need(is_answer or facts.key, "no event in it shows a key, so nothing says which row it is about")
+            need(is_answer, f"the file answers another question: the key of its row is '{facts.key.decode()}'")
         need(is_answer, f"the file answers another question: its {name} is not the one that you gave")
 
 
@@ -2022,6 +2038,14 @@ def typed_key(given):
     return given.encode()
 
 
+def check_key(values):
+    """Only records have a rule for their keys. In hex, a key has twice its length."""
+    key, is_record = values.get("key"), values.get("map", "records") == "records" and "table" not in values
+    need(key != b"", "the key is empty")
+    if key and is_record and not key.startswith(b'{"hex":'):
+        typed_key(key.decode())
+
+
 def typed_path(given):
     need(given.strip(BLANKS), "it is empty. Give a path")
     return os.path.expanduser(given)
@@ -2040,7 +2064,7 @@ FLAGS = {
                "a consistency receipt or a chain of identities, for a file of a former key"),
     "--level": ("level", typed_level, "LEVEL", "demand at least this level: asserted, recorded or witnessed"),
     "--map": ("map", str, "NAME", "demand that the file is about this map"),
-    "--key": ("key", typed_key, "KEY", "demand that the proof is about this key"),
+    "--key": ("key", str.encode, "KEY", "demand that the proof is about this key"),
     "--prefix": ("prefix", str.encode, "TEXT", "demand that the file has this prefix"),
     "--log": ("log", str, "NAME", "demand that the file is about this audit log"),
     "--table": ("table", str, "NAME", "demand that the file is about this table of the log, and with --key one row"),
@@ -2075,6 +2099,10 @@ def parse_options(arguments):
             values[name] = values[name] + parse(given) if isinstance(values.get(name), list) else parse(given)
         except (Refused, ValueError) as error:
             parser.error(f"{flag}: {error}")
+    try:
+        check_key(values)
+    except Refused as error:
+        parser.error(f"--key: {error}")
     return parser.parse_args(others, argparse.Namespace(**values))
 
 
@@ -2086,6 +2114,14 @@ def readable(members):
     return own
 
 
+def with_long_escapes(value):
+    """Writes JSON in which a tab does not look like the backslash in a name of Windows."""
+    def longer(found):
+        return found[0] if found[0] == "\\\\" else "\\u%04x" % ord(json.loads(f'"{found[0]}"'))
+
+    return re.sub(r"\\[\\bfnrt]", longer, json.dumps(value, ensure_ascii=False))
+
+
 def print_verdict(verdict, rows):
     if "reason" in verdict:
         title = "The file is refused" if verdict["result"] == "refused" else "The file was not checked"
@@ -2094,13 +2130,13 @@ def print_verdict(verdict, rows):
     print(verdict["title"])
     for name, value in readable(verdict).items():
         if name not in ("ok", "title", "limits", "notes") and value is not None:
-            print(visible(f"  {name:<12}{json.dumps(value, ensure_ascii=False)}"))
+            print(visible(f"  {name:<12}{with_long_escapes(value)}"))
     for limit in verdict["limits"] + verdict["notes"]:
         print(f"! {limit}")
     if verdict["level"] != "unconfirmed":
         print(LEVELS[verdict["level"]])
     for line in rows:
-        print(visible(json.dumps(readable(json.loads(line)), ensure_ascii=False)))
+        print(visible(with_long_escapes(readable(json.loads(line)))))
 
 
 def main(arguments):

@@ -13,6 +13,7 @@ import {
   USER_ID_CHARS_MAX,
 } from "@sealane/wire/api";
 import { InvalidArgumentError } from "commander";
+import { usageError } from "./cli-error.js";
 
 /** Where a server listens; port 0 lets the system choose one. */
 export interface ListenAddress {
@@ -109,6 +110,15 @@ export function txId(text: string): TxId {
 /** Also takes "." and "..", which release 0.1.0 could store. */
 export function storedKey(text: string): string {
   return isStoredKey(text) ? text : recordKey(text);
+}
+
+/** Only records have a rule for their keys. An application or a table may use any text. */
+export function requireKey(
+  key: string,
+  { map = "records", table }: Partial<Record<"map" | "table", string | undefined>>,
+): void {
+  if (key === "") throw usageError("the key is empty");
+  if (map === "records" && table === undefined && !isStoredKey(key)) throw usageError(`a key has ${KEY_RULE}`);
 }
 
 export function recordKey(text: string): string {

@@ -9,6 +9,7 @@ import { policyText, proofOf, world as receipts } from "../../../packages/ledger
 import { fileOf } from "../../../packages/receipt/test/exports.js";
 import { packed } from "../../../packages/receipt/test/forge.js";
 import { history, hour, identitiesUntil, SIGNERS } from "../../../packages/receipt/test/history.js";
+import { typedRowKey } from "../../../packages/verify/src/keys/row-key.js";
 import { evaluateInPython, verifyInPython } from "../../../packages/verify/test/python.js";
 import { moment, since, until } from "../src/times.js";
 import { storedKey } from "../src/values.js";
@@ -113,6 +114,9 @@ test("options that are empty, repeated or wrong have the same effect", async () 
       ["--with", saved(identitiesUntil("3.999").replace("3.999", "3.998"))],
       ["--level", "unconfirmed"],
       ["--ke", "a1"],
+      ...[[], ["--map=records"], ["--map=m"], ["--table=t"]].flatMap((more) =>
+        ["", "a\t", `{"hex":"${"61".repeat(200)}"}`].map((key) => [...more, "--key", key]),
+      ),
       ...[receipts.servicePem + servicePem, JSON.stringify(servicePem), btoa(servicePem)].map((pem) => [
         "--service-cert",
         saved(pem),
@@ -137,6 +141,21 @@ test("a recovery passes only by the name that the command suggests", async () =>
   const others = [transaction, "2.1", `${transaction}@2001-01-01T00:00:00.000Z`];
   expect(await outcomes(...others)).toEqual(new Set(["limited recorded 1"]));
   expect(await outcomes(`${transaction}@`, "2.0")).toEqual(new Set(["unchecked 2"]));
+});
+
+test("a file passes with two restores that have no write between them", async () => {
+  const ledger = Object.assign(new StampedLedger(), { now: hour(0) });
+  ledger
+    .write({ records: { a: "1" } })
+    .tick()
+    .recover()
+    .tick()
+    .recover()
+    .tick();
+  const file = ledger.proof("records", "a");
+  const { err } = await command(["verify", ...caseOf("proof", [], file)[1]]);
+  const flags = /(--accept-recovery) (\S+Z,\S+Z)/.exec(err).slice(1);
+  expect(await expectSame([caseOf("proof", flags, file)])).toEqual(new Set(["proven asserted 0"]));
 });
 
 const STAMP = '{"checkpoint":"","token":"AA==","path":[]}';
@@ -221,4 +240,10 @@ test("the same texts are keys", () => {
 test("Python reads the key of a row as its event writes it", () => {
   const found = evaluateInPython("raw_members(case)", ['{"a": 1.50, "b": [1,2] ,"c":"x,}"}', "null"]);
   expect(found).toEqual([{ a: "1.50", b: "[1,2]", c: '"x,}"' }, {}]);
+});
+
+test("no two rows of a table are typed alike", () => {
+  const rows = ['{"a":"x,y","b":"z"}', '{"a":"x","b":"y,z"}', '{"a":"x","b":1.50}', '{"a":"x,é","b":7}', '{"a":"x,y"}'];
+  const typed = ['["x,y","z"]', '["x","y,z"]', "x,1.50", '["x,é","7"]', "x,y"];
+  expect([rows.map(typedRowKey), evaluateInPython("typed_row_key(raw_members(case))", rows)]).toEqual([typed, typed]);
 });

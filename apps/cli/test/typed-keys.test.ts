@@ -11,6 +11,10 @@ import { newDirectory } from "./service.js";
 const value = json((each) => each);
 const fees = map("fees", { key: tuple(utf8Text, integer), value });
 const blobs = map("blobs", { key: rawBytes, value });
+const words = map("words", { key: utf8Text, value: utf8Text });
+const names = map("names", { key: value, value });
+const ODD_WORDS = ['"only"', '"7"', "7"];
+const ODD_NOTES = ["a\tb", "a\r", "é".repeat(300)];
 const seats = map("seats", { key: u64, value });
 const notes = map("notes", { key: utf8Text, value });
 const padded = map("padded", { key: { encode: (id) => utf8(`0${id}`), decode: Number }, value });
@@ -23,6 +27,9 @@ async function shop() {
     tx.map(blobs).put(utf8("abc"), 1);
     for (const seat of [7, 55]) tx.map(seats).put(seat, seat);
     tx.map(notes).put("ada/1", 1);
+    for (const key of ODD_WORDS) tx.map(words).put(key, key);
+    for (const key of ODD_NOTES) tx.map(notes).put(key, 1);
+    tx.map(names).put("ada", 1);
     tx.map(padded).put(7, 1);
   };
   const endpoints = {
@@ -31,9 +38,11 @@ async function shop() {
   };
   const { node, dir } = await found({ app: defineApp({ name: "shop", browse: everyone, endpoints }) });
   await call(node, "POST", "/");
-  const service = ["--url", node.apiUrl, "--service-cert", join(dir, "service.pem")];
-  const out = ["--out", (await newDirectory())("file"), "--force"];
-  return (line: string) => command([...line.split(" "), ...service, ...(line.startsWith("proof") ? out : [])]);
+  const trust = ["--service-cert", join(dir, "service.pem")];
+  const file = (await newDirectory())("file");
+  const [list, verify] = [["--url", node.apiUrl], [file]];
+  const flags = { list, history: list, verify, proof: [...list, "--out", file, "--force"] };
+  return (line: string) => command([...line.split(" "), ...trust, ...flags[line.split(" ")[0]]]);
 }
 
 test("a list takes the first parts of a tuple, and a history takes bytes as a list shows them", async () => {
@@ -62,4 +71,36 @@ test("the maker hears of an endpoint that has a prefix of its own", async () => 
   const run = await shop();
   expect(`${(await run("proof state --endpoint /notes/ada --prefix bob")).err}`).toContain("ignored --prefix");
   expect(`${(await run("proof state --endpoint /notes/ada")).err}`).toBe("");
+});
+
+test("each key of a list gets its own proof, and quotes are never dropped in silence", async () => {
+  const run = await shop();
+  const [, ...rows] = (await run("list --map words")).out.map((line) => line.split(/ +/));
+  expect(rows).toHaveLength(ODD_WORDS.length);
+  for (const [typed, , stored] of rows) {
+    await run(`proof get ${typed} --map words`);
+    expect(JSON.parse((await run(`verify --map words --json --key ${typed}`)).out[0])).toMatchObject({
+      ok: true,
+      key: stored,
+    });
+  }
+  await run('proof get "only" --map words');
+  const [, advised] = /ask for a file about (".*")/.exec((await run('verify --map words --key "only"')).err);
+  await run(`proof get ${advised} --map words`);
+  expect((await run('verify --map words --key "only"')).code).toBe(0);
+});
+
+test("the key of an application need not be that of a record", async () => {
+  const run = await shop();
+  for (const key of ODD_NOTES) {
+    expect((await run(`proof get ${key} --map notes`)).out.join()).toContain("Value: 1");
+    expect((await run(`verify --map notes --key ${key}`)).code).toBe(0);
+    expect([(await run(`proof get ${key}`)).code, (await run(`verify --key ${key}`)).code]).toEqual([2, 2]);
+  }
+});
+
+test("the prefix in a headline asks the same question again", async () => {
+  const run = await shop();
+  expect((await run('proof state --map names --prefix "ad')).out.join()).toContain('1 key with the prefix "ad"');
+  expect((await run('verify --map names --prefix "ad"')).code).toBe(0);
 });

@@ -80,6 +80,10 @@ test.each([
   ["C:\\x", String.raw`C:\\x`],
   ['a"b', String.raw`a\"b`],
   ["a\r", String.raw`a\r`],
+  ["a", "a\r"],
+  ["a", "\ufeffa"],
+  ["+49", "'+49"],
+  ['a"b', '"a""b"'],
   ["a b", '"a b"'],
   ["7", '{"hex":"37"}'],
 ])("the key %j does not pass as absent in the spelling %s", async (key, spelling) => {

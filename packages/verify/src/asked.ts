@@ -1,15 +1,16 @@
 /** Compares what a file is about with what its reader has asked for. */
-import { equalBytes, formatTxId, utf8 } from "@sealane/wire";
-import { plainText, rawMembers } from "./audit-file/layers.js";
+import { equalBytes, formatTxId, shellWord, utf8 } from "@sealane/wire";
+import { keyText } from "./describe/events.js";
 import { iso } from "./describe/words.js";
 import { keyDifference } from "./keys/asked-key.js";
 import { RECORDS_MAP } from "./keys/key-codec.js";
 import { type Reading, readingOf } from "./keys/reading.js";
+import { typedRowKey } from "./keys/row-key.js";
 import { type Finding, KIND_NAMES } from "./kinds.js";
 import { shownBytes } from "./proof/bytes.js";
 import type { ProofFacts } from "./proof/facts.js";
 import { ReceiptError } from "./receipt/errors.js";
-import { quoted } from "./visible-text.js";
+import { quoted, visibleText } from "./visible-text.js";
 
 /**
  * A key or a prefix in text is as `sealane list` shows it, and the map's codec encodes it. Bytes
@@ -18,7 +19,10 @@ import { quoted } from "./visible-text.js";
 export interface Asked {
   /** Without it, an empty answer fits a key or a prefix only if it is about `records`. */
   readonly map?: string | undefined;
-  /** For a row of an audit log, these are the values of its key, with commas between them. */
+  /**
+   * For a row of an audit log, these are the values of its key, with commas between them. If one of
+   * several values has a comma, they are a JSON array of strings without blanks between them.
+   */
   readonly key?: string | Uint8Array | undefined;
   /** If you ask for anything, a missing prefix means the whole map. */
   readonly prefix?: string | Uint8Array | undefined;
@@ -70,6 +74,8 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
       throw new ReceiptError("other-question", difference);
     }
     if (wanted === undefined || (found !== undefined && isSame(wanted, found))) continue;
+    const row = name === "key" && finding.kind === "audit-file" ? finding.facts.events?.row : undefined;
+    if (row !== undefined) throw new ReceiptError("other-question", otherRow(row, wanted));
     const what = ASKED_NAMES[name];
     const has =
       found === undefined
@@ -77,6 +83,12 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
         : `its ${what} is ${shown(found)}`;
     throw new ReceiptError("other-question", `${has}, but you asked for ${shown(wanted)}`);
   }
+}
+
+function otherRow(row: string | null, wanted: Value): string {
+  if (row === null) return "no event in it shows a key, so nothing says which row it is about";
+  const difference = `its key is ${visibleText(keyText(row) ?? "")}, but you asked for ${shown(wanted)}`;
+  return `${difference}. If you mean that row, give the key as ${visibleText(shellWord(typedRowKey(row)))}`;
 }
 
 function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
@@ -88,7 +100,7 @@ function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
   if (events === undefined) return { map, prefix, since, until };
   const { log, row, isState } = events;
   const table = events.table === `public.${asked.table}` ? asked.table : events.table;
-  const key = row === undefined ? undefined : [...rawMembers(row ?? "").values()].map(plainText).join(",");
+  const key = row === undefined ? undefined : typedRowKey(row ?? "");
   return isState ? { log, table, at: until - 1 } : { log, table, key, since, until };
 }
 

@@ -22,11 +22,25 @@ const TEXTS = [
   ...String.raw`7 07 +7 -7 -0 -0.0 7.0 7.50 7. 7e0 1e21 1e+21 1.0e+21 1e-7 0.0000001 1_0 ٧ -256 9007199254740991 9007199254740992
   1000000000000000000000 1e+999 NaN -Infinity true null a é " "" "7" "a "a"b" "\u0061" "\ud800" "\u0000" "\u007f" "\/" 0x 0XFF 0x0 00ff
   {"hex":""} {"hex":"37"} {"hex":"FF"} {} { {"a": {"b":1,"a":2} {"a":1,"a":2} {"10":1,"9":2} {"😀":1,"\uffff":2} {"__proto__":1}
-  a\u200bb a\u0041 \u007f a\\b a\"b a\r a\tb a\té \\a\s a" {"hex":"615c5c62"}
+  a\u200bb a\u0041 \u007f a\\b a\"b a\r a\tb a\té "a" "true" "a""b" '+1 'a \\a\s a" {"hex":"615c5c62"}
   [ [] [7] [7, [true] ["a"] ["a",7] ["a","7"] ["a",-7] ["a",7,7] ["\u0000",0] [{"hex":"00"}] [{"hex":"00"},7] [[7]] [[7],"a"]`.split(
     /\s+/,
   ),
-  ...["", " 7", "7\n", "00 ff", '{"hex": "37"}', ' ["a", 7]', "\ufeff[7]", "\u0085[7]", "\ufeff7", "a\0", '"a"\n'],
+  ...[
+    "",
+    " 7",
+    "7\n",
+    "00 ff",
+    '{"hex": "37"}',
+    ' ["a", 7]',
+    "\ufeff[7]",
+    "\u0085[7]",
+    "\ufeff7",
+    "a\0",
+    "a\r",
+    '"a "',
+    '"a"\n',
+  ],
 ];
 const bytesOf = (text, codec, part) => {
   const bytes = typedBytes(text, codec, part);
@@ -60,7 +74,7 @@ test("the same bytes are in doubt", () => {
 test("the same questions fit a file", () => {
   const cases = TEXTS.flatMap((text) =>
     lists.flatMap((codecs) =>
-      [hex(utf8(text)), hex(utf8("a\\\\b")), "37", "8107"].flatMap((bytes) =>
+      [hex(utf8(text)), hex(utf8("a\\\\b")), "37", "61", "8107"].flatMap((bytes) =>
         [true, false].map((isEmpty) => [bytes, codecs, isEmpty, text] as const),
       ),
     ),

@@ -7,6 +7,7 @@ export { type Soundness, soundnessOf } from "./api/soundness.js";
 export * as shape from "./api/stored-shapes.js";
 export { callerParts, isCaller } from "./program-caller.js";
 export { isRecoveryName, recoveryName } from "./recovery-name.js";
+export { withLongEscapes } from "./safe-text.js";
 export { isStrayFile } from "./stray-files.js";
 export { isDate } from "./unknown.js";
 export { type UserShell, userShell } from "./user-shell.js";

@@ -51,3 +51,8 @@ function octal(character: string): string {
 function quoted(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`;
 }
+
+/** Writes the `\t` in a JSON string as `\u0009`, so that it does not look like `CORP\tom`. */
+export function withLongEscapes(json: string): string {
+  return json.replace(/\\[\\bfnrt]/g, (short) => (short === "\\\\" ? short : safeText(JSON.parse(`"${short}"`))));
+}

@@ -4,7 +4,7 @@ import { errorCode } from "@sealane/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import { futureText, moment } from "../times.js";
-import { storedKey } from "../values.js";
+import { requireKey } from "../values.js";
 import { withRecords } from "./records.js";
 import type { ServiceOptions, withService } from "./service-options.js";
 
@@ -16,7 +16,7 @@ export interface SubjectFlags extends ServiceOptions {
 
 export function addSubject(command: Command): Command {
   return command
-    .argument("[key]", "the record's key", storedKey)
+    .argument("[key]", "the record's key")
     .option(
       "--endpoint <path>",
       "in place of a key: a history endpoint of your application, such as /consents/ada/history",
@@ -32,6 +32,7 @@ export function atOption(what: string): Option {
 /** @throws {CliError} unless there is exactly one. */
 export function subjectOf(key: string | undefined, flags: SubjectFlags): Subject {
   const { endpoint } = flags;
+  if (key !== undefined) requireKey(key, flags);
   const path = mapPathOf(flags);
   if (key !== undefined && path !== undefined)
     return { endpoint: `${path}/history?codecs=true&key=${encodeURIComponent(key)}` };

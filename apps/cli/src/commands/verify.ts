@@ -10,7 +10,7 @@ import type { JudgeFlags, Question } from "../evidence/judge.js";
 import type { Io } from "../io.js";
 import { variableOf } from "../settings.js";
 import { since, until } from "../times.js";
-import { storedKey } from "../values.js";
+import { requireKey } from "../values.js";
 import { AGE_S_MAX } from "./checkpoint.js";
 import { addCommand } from "./command.js";
 import { addressIn } from "./receipt.js";
@@ -35,7 +35,7 @@ export function addVerify(program: Command, io: Io): void {
     .argument("<file>", "a proof, a receipt, an auditor's file or a checkpoint")
     .addOption(serviceCertOption("the current certificate of the service (PEM); a checkpoint needs none"))
     .addOption(new Option("--level <level>", "demand at least this level").choices(DEMANDS))
-    .option("--key <key>", "demand that the proof is about this key, written as `sealane list` shows it", storedKey)
+    .option("--key <key>", "demand that the proof is about this key, written as `sealane list` shows it")
     .option("--map <name>", "demand that the file is about this map; an empty answer needs it, except for records")
     .option(
       "--prefix <text>",
@@ -138,6 +138,8 @@ function questionOf(command: Command, io: Io): Question | undefined {
     at?: Date | string;
   };
   const { key, map, prefix, log, table, from, to, at } = command.opts<Flags>();
+  // In hex, a key has twice its length.
+  if (typeof key === "string" && !key.startsWith('{"hex":')) requireKey(key, { map, table });
   if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
   const times = { since: from?.getTime(), until: to?.getTime(), at: at instanceof Date ? at.getTime() : at };
   const question = { key, map, prefix, log, table, ...times };

@@ -1,6 +1,7 @@
 /** Prints rows as they come, until nobody reads them. docs/append.md describes the formats. */
 import { CsvCells, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
+import { withLongEscapes } from "@sealane/wire/internal";
 import type { Io } from "../io.js";
 import type { Row } from "./rows.js";
 
@@ -30,7 +31,9 @@ export async function printRows(
 async function* jsonLines(rows: AsyncIterable<Row>): AsyncGenerator<string> {
   for await (const { key, value, txId, decoded } of rows) {
     const more = decoded === undefined ? "" : `,"decoded":${decoded.json}`;
-    yield safeText(`{"key":${JSON.stringify(key)},"value":${writeJson(value)},"txId":${JSON.stringify(txId)}${more}}`);
+    yield safeText(
+      `{"key":${withLongEscapes(JSON.stringify(key))},"value":${writeJson(value)},"txId":${JSON.stringify(txId)}${more}}`,
+    );
   }
 }
 
@@ -58,7 +61,7 @@ async function* tableLines(rows: AsyncIterable<Row>, isJson: boolean, note: (tex
   let lineOf: ((cells: Cells) => string) | undefined;
   for await (const row of rows) {
     const { key, value, txId } = { ...row, ...row.decoded };
-    const cells: Cells = [content(key), content(txId), content(isJson ? writeJson(value) : value)];
+    const cells: Cells = [content(row.typedKey ?? key), content(txId), content(isJson ? writeJson(value) : value)];
     if (lineOf !== undefined) {
       yield lineOf(cells);
       continue;

@@ -1,6 +1,6 @@
 /** Reads what `sealane list` prints. It holds one page in memory. */
 import type { Client } from "@sealane/client";
-import { firstCodecOf, typedBytes } from "@sealane/verify/internal";
+import { codecsText, firstCodecOf, typedBytes, typedText } from "@sealane/verify/internal";
 import { decoded, decodedJson } from "@sealane/verify/parts";
 import { base64, type CodecForms, codecRecordOf, equalBytes, errorCode, utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
@@ -16,6 +16,8 @@ export interface Row {
   /** The JSON value of a record, or the content of a map's value. */
   readonly value: unknown;
   readonly txId: string;
+  /** What a reader types for a text key whose own quotes would be read as those of JSON. */
+  readonly typedKey?: string | undefined;
   /** The key and the value as their codecs read them, if the map has others than text and JSON. */
   readonly decoded?: { readonly key: Content; readonly value: Content; readonly json: string };
 }
@@ -46,7 +48,9 @@ export async function* mapRows(io: Io, client: Client, map: string, prefix: stri
     const { entries, next } = await pageOf(client, map, query);
     for (const { key, value, txId, isCut, codecs } of entries) {
       const row = { key, value: (isCut ? await wholeValue(client, map, key, txId) : value) as Content, txId }; // as above
-      yield codecs === undefined ? row : { ...row, decoded: decodedRow(row, codecRecordOf(codecs)) };
+      const forms = codecs === undefined ? undefined : codecRecordOf(codecs);
+      const typedKey = forms?.key === "text" ? typedText(bytesOf(key), "text", "key") : undefined;
+      yield forms === undefined ? row : { ...row, typedKey, decoded: decodedRow(row, forms) };
     }
     if (isFirst && entries.length === 0) await requireMap(client, map);
     if (next === null) return;
@@ -70,6 +74,10 @@ async function storedPrefix(io: Io, client: Client, map: string, prefix: string)
   }
   if (encoded === undefined && Array.isArray(codec) && prefix.startsWith("["))
     throw new CliError(`the keys of this map are tuples. Give their first parts as JSON, as in --prefix '["ada"]'`);
+  if (encoded === undefined)
+    io.warnLine(
+      `sealane: the keys of this map have the codec ${codecsText([codec])}. Begin --prefix as a list shows them.`,
+    );
   return encoded ?? prefix;
 }
 

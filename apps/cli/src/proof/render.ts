@@ -1,11 +1,12 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
 
 import type { Valid, VerifyOptions } from "@sealane/verify";
-import { describeFinding, type KeyPart, namedBytes, RECORDS_MAP, withLongEscapes } from "@sealane/verify/internal";
+import { describeFinding, type KeyPart, namedBytes, RECORDS_MAP } from "@sealane/verify/internal";
 import type { AuditFacts, AuditRow, Description, StateFacts } from "@sealane/verify/parts";
 import { cellText, decoded, iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
 import { type CodecForm, equalBytes, formatTxId, hex } from "@sealane/wire";
 import { callerText, migrationOf } from "@sealane/wire/api";
+import { withLongEscapes } from "@sealane/wire/internal";
 import type { Io } from "../io.js";
 
 export function descriptionLines({ title, fields, parts }: Omit<Description, "isWhole">): string[] {

@@ -49,7 +49,10 @@ export function needOfPrefix(map: string, prefix: Uint8Array, codecs: Codecs): C
  */
 export function encodeTyped(text: string, codecs: Codecs, part: KeyPart): Uint8Array | string {
   const all = (codecs.length > 0 ? codecs : [null]).map((codec) => typedBytes(text, codec, part));
-  const advice = `Write the ${part} as \`sealane list\` shows such keys.`;
+  const advice =
+    part === "prefix" && codecs.includes("json")
+      ? 'A prefix is the start of a string or of an array, such as "ad" or ["ada".'
+      : `Write the ${part} as \`sealane list\` shows such keys.`;
   return all.findLast(Boolean) ?? `The keys of this map had the codec ${codecsText(codecs)} at that time. ${advice}`;
 }
 

@@ -1,9 +1,10 @@
 /** Says which map and which keys a file is about, and what its codecs leave open. */
+
+import { withLongEscapes } from "@sealane/wire/internal";
 import type { Asked } from "../asked.js";
 import { askedBytes, keyText } from "../keys/asked-key.js";
 import { codecsText, RECORDS_MAP } from "../keys/key-codec.js";
 import { type Reading, readingOf } from "../keys/reading.js";
-import { withLongEscapes } from "../keys/spelled-key.js";
 import { typedText } from "../keys/typed-key.js";
 import type { PagedFacts } from "../level.js";
 import { quoted } from "../visible-text.js";

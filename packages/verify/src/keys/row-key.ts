@@ -1,0 +1,8 @@
+/** Spells the key of a row in an audit log as a reader types it. No two rows of a table share one. */
+import { plainText, rawMembers } from "../audit-file/layers.js";
+
+/** @param key - A JSON object with the columns of the key. */
+export function typedRowKey(key: string): string {
+  const values = [...rawMembers(key).values()].map(plainText);
+  return values.length > 1 && values.some((value) => value.includes(",")) ? JSON.stringify(values) : values.join(",");
+}
