@@ -84,7 +84,8 @@ test("each key of a list gets its own proof, and quotes are never dropped in sil
       key: stored,
     });
   }
-  await run('proof get "only" --map words');
+  for (const kind of ["state --prefix", "get"])
+    expect((await run(`proof ${kind} "only" --map words`)).err).toContain("does not have the quotes");
   const [, advised] = /ask for a file about (".*")/.exec((await run('verify --map words --key "only"')).err);
   await run(`proof get ${advised} --map words`);
   expect((await run('verify --map words --key "only"')).code).toBe(0);
@@ -103,4 +104,11 @@ test("the prefix in a headline asks the same question again", async () => {
   const run = await shop();
   expect((await run('proof state --map names --prefix "ad')).out.join()).toContain('1 key with the prefix "ad"');
   expect((await run('verify --map names --prefix "ad"')).code).toBe(0);
+});
+
+test("an empty history claims nothing about the time before a migration", async () => {
+  const run = await shop();
+  const err = expect.stringContaining("before a migration");
+  expect(await run("history 8 --map seats")).toMatchObject({ code: 1, err });
+  expect(await run("history 8 --map seats --to 3")).toMatchObject({ code: 0, err });
 });

@@ -2,6 +2,7 @@
 
 export { describeFinding } from "./describe/describe.js";
 export { TIMESTAMPS_UNCHECKED, timestampProblems } from "./describe/timestamps.js";
+export { keyDifference } from "./keys/asked-key.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";
 export { doubtOf, firstCodecOf, readingOf, type ShownChange } from "./keys/reading.js";
 export { type KeyPart, namedBytes, typedBytes, typedText } from "./keys/typed-key.js";

@@ -30,6 +30,9 @@ interface RangeFlags extends ServiceOptions {
 const PAGE_ITEMS_MAX = 1_000;
 const seqno = wholeNumber(1, Number.MAX_SAFE_INTEGER);
 
+/** A history does not follow a key through a migration of its codec. */
+const OTHER_FORM = "Write it as `sealane list` shows it. For a time before a migration, use `sealane proof get --at`";
+
 export function addHistory(program: Command, io: Io): void {
   const history = addCommand(program, "history", {
     summary: "show earlier values of a record, or earlier transactions",
@@ -79,8 +82,15 @@ export function addHistory(program: Command, io: Io): void {
           const { changesFromLedger } = await import("../history/from-ledger.js");
           return print(changesFromLedger(io, ledger, subject, range));
         };
-        if ((await read()) > 0 || (flags.from ?? flags.after ?? flags.to) !== undefined) return;
+        if ((await read()) > 0) return;
         const what = subjectText(subject);
+        const isRange = (flags.from ?? flags.after ?? flags.to) !== undefined;
+        if (isStored && flags.map !== "records") {
+          const why = `nothing is found for ${what}, as today's codec reads it. ${OTHER_FORM}`;
+          if (!isRange) throw new CliError(why);
+          if (flags.after === undefined) io.warnLine(safeText(`sealane: ${why}.`));
+        }
+        if (isRange) return;
         throw new CliError(
           ledger === undefined ? `no record ever had ${what}` : `this ledger has no change of ${what}`,
         );

@@ -1,7 +1,7 @@
 /** Writes pages to one file for an auditor, as they arrive and pass their check. */
 import type { ExportPage } from "@sealane/client/proofs";
 import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
-import type { StateFacts, Valid } from "@sealane/verify";
+import type { AuditFacts, StateFacts, Valid } from "@sealane/verify";
 import { CALLERS_LINE, type Description, visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import type { SubjectFlags } from "../commands/subject.js";
@@ -10,8 +10,9 @@ import { type Io, signalExitCode } from "../io.js";
 import { type NewFile, requireFree, writeNewFile } from "./new-file.js";
 import { progress } from "./progress.js";
 import type { RecordFlags } from "./record-options.js";
-import { askedAsBytes, descriptionLines, descriptionOf, type MakersFlags, warnOfUnusedMap } from "./render.js";
+import { askedAsBytes, descriptionLines, descriptionOf, type MakersFlags } from "./render.js";
 import { writeVerifiedFile } from "./verified-file.js";
+import { warnOfOtherKey, warnOfUnusedMap } from "./warnings.js";
 import { firstTarget, openWitnessing, witnessFile } from "./witnessing.js";
 
 export interface AuditFileFlags extends SubjectFlags {
@@ -43,7 +44,7 @@ export interface Maker<Facts> {
 }
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
-export async function writeAuditFile<Facts extends Pick<StateFacts, "recoveries" | "map" | "prefix" | "keyCodecs">>(
+export async function writeAuditFile<Facts extends AuditFacts | StateFacts>(
   io: Io,
   flags: AuditFileFlags,
   { callers, witnesses, acceptedRecoveries }: RecordFlags,
@@ -61,7 +62,8 @@ export async function writeAuditFile<Facts extends Pick<StateFacts, "recoveries"
   const description =
     verdict === undefined ? maker.describe(facts, { ...typed, now: Date.now() }) : descriptionOf(verdict, typed);
   warnOfUnusedMap(io, facts);
-  if (flags.endpoint !== undefined && flags.prefix && !new TextDecoder().decode(facts.prefix).includes(flags.prefix))
+  if (flags.endpoint === undefined) warnOfOtherKey(io, facts, flags.prefix);
+  else if (flags.prefix && !new TextDecoder().decode(facts.prefix).includes(flags.prefix))
     io.warnLine("sealane: the endpoint has changed or ignored --prefix. Check the prefix that the file names.");
   const { isWhole, level } = description;
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });

@@ -10,7 +10,8 @@ import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
 import { requireFree, writeNewFile } from "./new-file.js";
 import type { RecordFlags } from "./record-options.js";
-import { askedAsBytes, descriptionLines, descriptionOf, warnOfUnusedMap } from "./render.js";
+import { askedAsBytes, descriptionLines, descriptionOf } from "./render.js";
+import { warnOfOtherKey, warnOfUnusedMap } from "./warnings.js";
 import { firstTarget, openWitnessing, witnessFile, witnessProof } from "./witnessing.js";
 
 export interface GetProofFlags extends SubjectFlags {
@@ -36,6 +37,7 @@ export async function getProof(
   let { proof } = made;
   let description = verdict ? descriptionOf(verdict, typed) : describeProof(facts, { ...typed, now: Date.now() });
   warnOfUnusedMap(io, facts);
+  warnOfOtherKey(io, facts, flags.key);
   if (target === undefined) {
     try {
       const witnessed = witnessing && (await witnessProof(io, proof, witnessing));

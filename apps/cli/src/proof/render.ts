@@ -1,13 +1,12 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
 
 import type { Valid, VerifyOptions } from "@sealane/verify";
-import { describeFinding, type KeyPart, namedBytes, RECORDS_MAP } from "@sealane/verify/internal";
+import { describeFinding, type KeyPart, namedBytes } from "@sealane/verify/internal";
 import type { AuditFacts, AuditRow, Description, StateFacts } from "@sealane/verify/parts";
 import { cellText, decoded, iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
 import { type CodecForm, equalBytes, formatTxId, hex } from "@sealane/wire";
 import { callerText, migrationOf } from "@sealane/wire/api";
 import { withLongEscapes } from "@sealane/wire/internal";
-import type { Io } from "../io.js";
 
 export function descriptionLines({ title, fields, parts }: Omit<Description, "isWhole">): string[] {
   return [title, ...fields.map(({ label, text }) => `${label}: ${text}`), ...parts.map(({ text }) => text)];
@@ -28,12 +27,6 @@ export function descriptionOf(verdict: Valid, flags: MakersFlags = {}): Descript
 export function askedAsBytes(part: KeyPart, typed: string | undefined, bytes: Uint8Array): MakersFlags["asked"] {
   const named = namedBytes(typed ?? "");
   return named && equalBytes(named, bytes) ? { [part]: bytes } : undefined;
-}
-
-/** A typo in the name of a map gives a true file without any change. */
-export function warnOfUnusedMap(io: Io, { map, keyCodecs }: Pick<ProofFacts, "map" | "keyCodecs">): void {
-  if (keyCodecs?.length !== 0 || map === RECORDS_MAP) return;
-  io.warnLine(visibleText(`sealane: the map ${JSON.stringify(map)} has never had an entry. Check its name.`));
 }
 
 export function factsJson({ kind, facts }: Valid): object {

@@ -51,7 +51,7 @@ export function keyWords(facts: PagedFacts, asked: Asked = {}): KeyWords {
   }
   const advice =
     reading.doubt === "mixed"
-      ? `The keys of this map have had the codecs ${codecsText(codecs)}. Ask for the whole map, or for a time with one codec and the ${part} as it was then.`
+      ? `The keys of this map have had the codecs ${codecsText(codecs)}. Ask for the whole map, or for a time with one codec and the ${part} as it was then. A migration can end later than its last change.`
       : `The file does not name the codec of this map's keys. A new file or a check against the service can name a built-in one. If you know the bytes of your ${part}, ask for them as {"hex":"…"}.`;
   return { ...words, doubt: `, but this ${part} may have had another form`, parts: [limit(advice)] };
 }

@@ -16,7 +16,12 @@ export function keyDifference(reading: Reading, asked: string | Uint8Array): str
   if (fits(reading, asked)) return undefined;
   if (typeof asked === "string" && isSpelledOut(reading) && equalBytes(utf8(asked), bytes))
     return `its ${part} takes your quotes, escapes or line end literally. Ask for a file about the text that they stand for. If you mean exactly what you have typed, give the ${part} as {"hex":"${hex(bytes)}"}`;
-  if (typeof asked === "string" && codecs.includes("text") && standsFor(asked, "text", part, bytes))
+  if (
+    typeof asked === "string" &&
+    hasNeedlessQuotes(asked) &&
+    codecs.includes("text") &&
+    standsFor(asked, "text", part, bytes)
+  )
     return `its ${part} does not have the quotes that you have typed. Leave them out. If they are part of the ${part}, ask for a file about ${quoted(asked)}`;
   const wanted = typeof asked === "string" ? quoted(asked) : keyText({ ...reading, bytes: asked });
   const difference = `its ${part} is ${keyText(reading)}, but you asked for ${wanted}`;

@@ -1,4 +1,4 @@
-/** Spells the key of a row in an audit log as a reader types it. No two rows of a table share one. */
+/** Spells the key of a row in an audit log as a reader types it. No two rows share one. */
 import { plainText, rawMembers } from "../audit-file/layers.js";
 
 /** @param key - A JSON object with the columns of the key. */
