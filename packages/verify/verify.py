@@ -758,9 +758,9 @@ class Pages:
         check_signature(page.service, page.signature, signed, "a page")
 
     def add_leaf(self, tree, entry, nonce):
-        leaf = leaf_of(entry, nonce)
+        leaf, is_known = leaf_of(entry, nonce), entry.txId.seqno in self.leaves
         need(self.leaves.setdefault(entry.txId.seqno, leaf) == leaf, "two transactions have one seqno")
-        if entry.txId.seqno == tree.size - 1 and not entry.hashes:
+        if is_known and entry.txId.seqno == tree.size - 1 and not entry.hashes:
             return  # The entry of one recovery is also the last one before the next.
         tree.cover(entry.txId.seqno, entry.hashes)
         tree.add(leaf)

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { servicePem } from "../../../packages/ledger/test/fixture.js";
-import { StampedLedger } from "../../../packages/ledger/test/stamped.js";
+import { resigned, StampedLedger } from "../../../packages/ledger/test/stamped.js";
 import { policyText, proofOf, world as receipts } from "../../../packages/ledger/test/witness-proof.js";
 import { fileOf } from "../../../packages/receipt/test/exports.js";
 import { packed } from "../../../packages/receipt/test/forge.js";
@@ -156,6 +156,22 @@ test("a file passes with two restores that have no write between them", async ()
   const { err } = await command(["verify", ...caseOf("proof", [], file)[1]]);
   const flags = /(--accept-recovery) (\S+Z,\S+Z)/.exec(err).slice(1);
   expect(await expectSame([caseOf("proof", flags, file)])).toEqual(new Set(["proven asserted 0"]));
+});
+
+test("a statement cannot take the place of the previous page's last transaction", async () => {
+  const ledger = Object.assign(new StampedLedger(), { now: hour(2), recoveries: [] });
+  ledger.write({ records: { a: "1" } }).now = hour(20);
+  const [page] = ledger.pages("records", hour(1), hour(9));
+  const { statement } = JSON.parse(ledger.recordedPages("records", hour(1), hour(9), "").at(-1));
+  const { txId } = JSON.parse(page).transactions.at(-1);
+  const split = (more) => {
+    const first = { next: "1", root: undefined, recoveries: undefined };
+    const last = { cursor: "1", transactions: [], ...more };
+    const pages = [first, last].map((members) => resigned(page, (each) => Object.assign(each, members)));
+    return [caseOf("period", [], fileOf(pages))];
+  };
+  expect(await expectSame(split({}))).toEqual(new Set(["proven asserted 0"]));
+  expect(await expectSame(split({ statement: { ...statement, txId, hashes: [] } }))).toEqual(new Set(["refused 1"]));
 });
 
 const STAMP = '{"checkpoint":"","token":"AA==","path":[]}';
