@@ -29,6 +29,7 @@ async function shop() {
     tx.map(notes).put("ada/1", 1);
     for (const key of ODD_WORDS) tx.map(words).put(key, key);
     for (const key of ODD_NOTES) tx.map(notes).put(key, 1);
+    tx.map(fees).put(["x\ty", 1], 1);
     tx.map(names).put("ada", 1);
     tx.map(padded).put(7, 1);
   };
@@ -98,6 +99,11 @@ test("the key of an application need not be that of a record", async () => {
     expect((await run(`verify --map notes --key ${key}`)).code).toBe(0);
     expect([(await run(`proof get ${key}`)).code, (await run(`verify --key ${key}`)).code]).toEqual([2, 2]);
   }
+});
+
+test("a list in JSON writes no tab like the backslash of a name", async () => {
+  const [line] = (await (await shop())("list --map fees --format json --prefix x")).out;
+  expect(line).toContain(String.raw`"decoded":{"key":["x\u0009y",1]`);
 });
 
 test("the prefix in a headline asks the same question again", async () => {

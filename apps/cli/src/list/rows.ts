@@ -3,6 +3,7 @@ import type { Client } from "@sealane/client";
 import { codecsText, firstCodecOf, typedBytes, typedText } from "@sealane/verify/internal";
 import { decoded, decodedJson } from "@sealane/verify/parts";
 import { base64, type CodecForms, codecRecordOf, equalBytes, errorCode, utf8 } from "@sealane/wire";
+import { withLongEscapes } from "@sealane/wire/internal";
 import { CliError } from "../cli-error.js";
 import { bytesOf, type Content } from "../history/stored-change.js";
 import type { Io } from "../io.js";
@@ -101,7 +102,11 @@ function decodedRow(row: Record<"key" | "value", Content>, codecs: CodecForms): 
     return type === "hex" ? { base64: base64(bytes) } : text;
   };
   const json = (part: "key" | "value"): string => decodedJson(bytesOf(row[part]), codecs[part]);
-  return { key: shown("key"), value: shown("value"), json: `{"key":${json("key")},"value":${json("value")}}` };
+  return {
+    key: shown("key"),
+    value: shown("value"),
+    json: `{"key":${withLongEscapes(json("key"))},"value":${json("value")}}`,
+  };
 }
 
 /** A page cuts long values. The history of the key has them whole. */
