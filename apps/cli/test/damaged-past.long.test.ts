@@ -38,6 +38,8 @@ async function resumed(options) {
   const node = await startNode({ ...options, service: { type: "resume" } });
   onTestFinished(() => node.stop());
   await node.ready;
+  // A node is ready before it has won its election, and until then `status` fails for that reason.
+  await vi.waitUntil(() => node.state().role === "primary", 60_000);
   const status = (...flags) =>
     command("status", "--url", node.apiUrl, "--service-cert", join(options.dataDir, "service.pem"), ...flags);
   return { node, status };
