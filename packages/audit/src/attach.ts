@@ -147,7 +147,7 @@ async function begin(
       `this database has the log "${safeText(name)}". Leave "name" out, or give that one`,
     );
   if (found?.is_copy && restored === undefined) throw copyError(name);
-  if (install && version === VERSION_MIN && (await isOwner(query))) await migrate();
+  if (install && version >= VERSION_MIN && version < SCHEMA_VERSION && (await isOwner(query))) await migrate();
   return name;
 }
 

@@ -57,18 +57,18 @@ declare
 begin
   perform pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('sealane_audit'));
   found_version := ${VERSION_FOUND};
-  if found_version not in ('select 0', 'select 1', 'select 2') then return; end if;
+  if found_version not in ('select 0', 'select 1', 'select 2', 'select 3') then return; end if;
   is_new := found_version = 'select 0';
   set local search_path = pg_catalog, sealane_audit, pg_temp;
   set local check_function_bodies = off;
   set local client_min_messages = warning;
   if is_new then ${VERSION_1}
   end if;
-  if found_version <> 'select 2' then ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED].join("\n")}
+  if found_version < 'select 2' then ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED].join("\n")}
   end if;
   ${FUNCTIONS}
   create or replace function sealane_audit.schema_version() returns int language sql as 'select ${SCHEMA_VERSION}';
-  if found_version = 'select 2' then
+  if found_version >= 'select 2' then
     update state set version = ${SCHEMA_VERSION};
   else
     insert into state (version) values (${SCHEMA_VERSION}); ${REVOKE}

@@ -12,10 +12,12 @@ import { OWN_PATH } from "./settings.js";
 export const NOT_THE_LOG = "SL001";
 
 export const NUMBERING = `
+  -- Without "offset 0", PostgreSQL would decompress the whole batch once for each of its events.
   create function sealane_audit.numbered(low bigint, high bigint) returns table (number bigint, id bigint)
   language sql stable as $$
-    select last - cardinality(ids) + n, id from batches, unnest(ids) with ordinality as one (id, n)
-    where last between low and high + ${BATCH_EVENTS_MAX - 1} and last - cardinality(ids) + n between low and high
+    select base + n, id from (
+      select last - cardinality(ids) as base, ids from batches where last between low and high + ${BATCH_EVENTS_MAX - 1} offset 0
+    ) as b, unnest(ids) with ordinality as one (id, n) where base + n between low and high
   $$;
 
   -- The ids of the first events without a number. The statistics of that table are often outdated,

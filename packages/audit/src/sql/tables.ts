@@ -4,11 +4,8 @@
  */
 import { BATCH_EVENTS_MAX } from "../limits.js";
 
-/**
- * The version of the tables and functions. A change of them needs a new one, and a migration.
- * Version 3 has the tables of version 2, so a subscriber of a replication may migrate later.
- */
-export const SCHEMA_VERSION = 3;
+/** The version of the tables and functions. A change of them needs a new one, and a migration. */
+export const SCHEMA_VERSION = 4;
 
 export const VERSION_1 = `
   create schema if not exists sealane_audit;
