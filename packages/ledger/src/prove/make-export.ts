@@ -27,6 +27,8 @@ export interface ExportQuestion extends Period {
   readonly keyCodecs?: readonly KeyCodec[] | undefined;
   /** The first transaction of each recovery, ascending. Without them, the page has version 1. */
   readonly recoveries?: readonly TxId[] | undefined;
+  /** Returns the first entry from this one on that may change a key with the prefix. */
+  readonly skip?: ((at: number) => Making<number>) | undefined;
 }
 
 /** The next entry to look at, and the first of its changes that no earlier page has. */
@@ -98,12 +100,15 @@ function* startOf({ since, lastChange, firstStamp }: ExportQuestion): Making<num
 
 /** @returns Where the next page begins; undefined after the last one. */
 function* fill(page: PageMaker, question: ExportQuestion, start: ExportPosition): Making<ExportPosition | undefined> {
-  const { map, prefix, until, lastChange } = question;
+  const { map, prefix, until, lastChange, skip } = question;
   const isWhole = prefix.length === 0;
   const room = new PageRoom();
   for (let at = start.at; at <= lastChange; at++) {
     if (room.isFull) return { at, index: 0 };
-    const entry = (yield { type: "entry", at, ahead: true }) ?? notHeld(at);
+    if (skip !== undefined) at = yield* skip(at);
+    if (at > lastChange) break;
+    const entry =
+      (yield skip === undefined ? { type: "entry", at, ahead: true } : { type: "entry", at }) ?? notHeld(at);
     page.handleEntry(entry);
     room.countScanned(entry);
     const stamped = readStamp(entry);

@@ -134,6 +134,8 @@ export interface KeyHistory {
 /** The keys of a map that begin alike, and whose committed changes a client asks for. */
 export interface MapHistory extends Pick<KeyHistory, "map" | "show" | "hidesCallers" | "namesCodecs"> {
   readonly prefix: Uint8Array;
+  /** @internal No key was ever longer than this prefix, so an export can follow one trail. */
+  readonly isWholeKey?: boolean;
   /** Turns a key into JSON. */
   showKey(key: Uint8Array): unknown;
 }
@@ -309,6 +311,8 @@ export function changes<Path, K, V, Nobody = never, Params extends Optional<AnyS
      * @throws RequestError to refuse the request.
      */
     prefix(request: RequestOf<Path, Nobody, Params, undefined, undefined>): K;
+    /** @internal See `MapHistory`. With a wrong promise, a node would vouch for a false export. */
+    readonly isWholeKey?: true;
   },
 ): Endpoint<
   Path,
@@ -329,6 +333,7 @@ export function changes<Path, K, V, Nobody = never, Params extends Optional<AnyS
     run: (state, request, circumstances) => ({
       map: name,
       prefix: keyCodec.encode(prefix(accept(state, request, circumstances))),
+      ...(definition.isWholeKey && { isWholeKey: true }),
       showKey: (key) => keyCodec.decode(key),
       show: (value) => valueCodec.decode(value),
     }),

@@ -7,7 +7,7 @@
  * node that remembers nothing.
  */
 import type { DecodedEntry } from "@sealane/ledger";
-import { timeOf } from "@sealane/ledger/append";
+import { type Making, timeOf } from "@sealane/ledger/append";
 import type { TxId } from "@sealane/wire";
 import type { Landmark } from "./landmarks.js";
 import { type Page, scan } from "./page.js";
@@ -52,6 +52,33 @@ function* fillForwards(trail: Trail, page: Page, effort: Effort): Search<void> {
     for (const entry of changes.reverse()) if (page.isOpen) page.take(entry);
     page.skipTo(end + 1);
   }
+}
+
+/**
+ * For one page of an export: returns the next entry that may change the key. If the way there is
+ * too long, that is the given one, so the page scans.
+ */
+export function skipping(trail: Trail): (from: number) => Making<number> {
+  const effort = new Effort(APPROACH_MAX);
+  /** The changes up to the entry `known` that the page has not passed, the newest first. */
+  let changes: number[] = [];
+  let known = 0;
+  return function* (from) {
+    changes = changes.filter((seqno) => seqno >= from);
+    while (changes.length === 0 && known < trail.committed) {
+      const lowest = Math.max(from, known + 1);
+      const end = trail.startAtFirst(({ seqno }) => seqno >= lowest);
+      const found: number[] = [];
+      while (trail.at >= lowest) {
+        if (effort.isSpent) return lowest;
+        const { entry, isChange } = yield* trail.step(lowest);
+        effort.count(entry);
+        if (isChange) found.push(entry.seqno);
+      }
+      [changes, known] = [found, end];
+    }
+    return changes.at(-1) ?? Math.max(from, known + 1);
+  };
 }
 
 function* fillBackwards(trail: Trail, page: Page, effort: Effort): Search<void> {

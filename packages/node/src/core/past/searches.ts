@@ -362,7 +362,7 @@ export function openCommitted({ state, replica }: SearchLog, bytes: Uint8Array, 
 }
 
 /** Gets an entry that the search cannot do without. @throws LedgerError `not-found`. */
-export function* needed(at: number, towards = at): Search<DecodedEntry> {
+export function* needed(at: number, towards = at): Generator<Wanted, DecodedEntry, DecodedEntry | undefined> {
   const entry = yield { type: "entry", at, towards };
   if (entry === undefined) throw unreadable(at);
   return entry;

@@ -4,10 +4,18 @@
  * entry there.
  */
 import type { DecodedEntry } from "@sealane/ledger";
-import { firstStamp, isProvable, type StampedState, timeOf, trailBefore, trailHead } from "@sealane/ledger/append";
+import {
+  firstStamp,
+  isProvable,
+  type Making,
+  type StampedState,
+  timeOf,
+  trailBefore,
+  trailHead,
+} from "@sealane/ledger/append";
 import { equalBytes } from "@sealane/wire";
 import type { KnownTrails, Landmark, Landmarks } from "./landmarks.js";
-import { Effort, needed, type Search } from "./searches.js";
+import { Effort, needed } from "./searches.js";
 
 /** A walk leaves a landmark after this many entries, or after this many bytes. */
 export const LANDMARK_EVERY = 32;
@@ -98,7 +106,7 @@ export class Trail {
    * @param lowest - No step will go below this entry.
    * @throws LedgerError when the entry cannot be read.
    */
-  *step(lowest = 1): Search<{ readonly entry: DecodedEntry; readonly isChange: boolean }> {
+  *step(lowest = 1): Making<{ readonly entry: DecodedEntry; readonly isChange: boolean }> {
     const at = this.#at;
     const entry = yield* needed(at, this.#isNear ? lowest : at);
     const isChange = changeIn(entry, this.key) !== undefined;

@@ -21,7 +21,7 @@ import { migrationRuns } from "../../../app/migration-runs.js";
 import { lastMigratedAt, migrationProgress } from "../../../app/migrations.js";
 import { malformed } from "../../../base/errors.js";
 import { formatsIn } from "../../../base/tables.js";
-import { around, type Moment } from "../../past/key-history.js";
+import { around, type Moment, skipping } from "../../past/key-history.js";
 import { isTrue, type Query } from "../../past/parameters.js";
 import { type Asking, trailIn } from "../../past/past.js";
 import type { Search } from "../../past/searches.js";
@@ -51,11 +51,11 @@ export function* keySubject(
 /** @param time - A period, or the moment of a state. */
 export function* prefixSubject(
   asking: Asking,
-  { map, prefix: given, namesCodecs }: MapHistory,
+  { map, prefix: given, namesCodecs, isWholeKey }: MapHistory,
   query: Query,
   time: { readonly since: number; readonly until: number } | { readonly time: number },
   known = knownMap(asking, map),
-): Search<Pick<ExportQuestion, "map" | "prefix" | "keyCodecs" | "lastChange" | "firstStamp">> {
+): Search<Pick<ExportQuestion, "map" | "prefix" | "keyCodecs" | "lastChange" | "firstStamp" | "skip">> {
   const isState = "time" in time;
   const [from, to] = isState ? [time, time] : [{ time: time.since - 1 }, { time: time.until - 1 }];
   const found = given.length === 0 && known.lastChange > 0 ? [null] : yield* findKeyCodecs(known, from, to);
@@ -64,7 +64,8 @@ export function* prefixSubject(
   // Only the version with codecs tells a reader that a state names every earlier recovery.
   const need = { ...needOfPrefix(map, prefix, codecs), ...(isState && { keyCodecs: codecs }) };
   const keyCodecs = named(need, mayName(asking, query, isState || isTrue(query, "record")));
-  return { map, prefix, keyCodecs, lastChange: known.lastChange, firstStamp: known.firstStamp };
+  const skip = isWholeKey && prefix.length > 0 ? skipping(trailIn(asking.past, { map, key: prefix })) : undefined;
+  return { map, prefix, keyCodecs, skip, lastChange: known.lastChange, firstStamp: known.firstStamp };
 }
 
 function mayName({ parts }: Asking, query: Query, isRecorded: boolean): boolean {
