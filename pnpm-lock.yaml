@@ -892,6 +892,9 @@ importers:
       '@sealane/receipt':
         specifier: workspace:*
         version: link:../receipt
+      '@sealane/verify':
+        specifier: workspace:*
+        version: link:../verify
       '@sealane/wire':
         specifier: workspace:*
         version: link:../wire

@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "fa3a53399fe5bf5c49f3274544764fc242e54793cbd7d7923ec853a45b51dc8d",  # this release
+    "cde1812ba3232f91abd797eb86285813297b9e3e335e05c1164ab27d1ffb7f00",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1398,7 +1398,7 @@ def check_audit_file(stream, trust, policy, on_row):
     file = AuditFile(stream)
     file.checkpoint, is_witnessed = open_checkpoint(file.head.checkpoint, policy, file.head.timestamps)
     opening = (file.ahead or {}).get("format")
-    if opening in ("sealane/events/1", "sealane/events/2"):
+    if opening in ("sealane/events/1", "sealane/events/2", "sealane/events/3"):
         facts = check_audit_log(file, trust, is_witnessed, on_row)
     else:
         facts = check_changes(file, trust, is_witnessed, on_row, opening == "sealane/callers/1")
@@ -1482,10 +1482,13 @@ class Notices:
         found = bisect_left(spans, (index + 1,))
         return spans[found - 1][2] if found and spans[found - 1][1] >= index else None
 
-    def fate(self, index, arrived, layers):
+    def fate(self, event):
+        index, arrived, layers = event.number, event.time, event.layers
+        erasure, expiry = (self.naming(what, index) or event.removals and event.removals.naming(what, index)
+                           for what in ("erase", "expire"))
         head = json.loads(layers[2]) if len(layers) > 2 else None
-        is_old, expiry = head is None and index < self.start, self.naming("expire", index)
-        if self.naming("erase", index) and (is_old or head and head.get("erasable") is True):
+        is_old = head is None and index < self.start
+        if erasure and (is_old or head and head.get("erasable") is True):
             return "erased"
         if expiry and (is_old or head) and min(arrived, time_in(head or {}, "at", arrived)) < expiry.before:
             return "expired"
@@ -1530,30 +1533,174 @@ def raw_members(given):
     return members
 
 
-def events_of(file, batches, log, is_version_2):
-    """Yields each event of the log with the layers that the file shows (A 1)."""
-    expected = None
-    for row in file.rows(batches):
-        if row.key != log.encode():
-            continue
-        batch = read(parse_json(row.value), {"first": number, "digests": [digest]})
-        need(expected in (None, batch.first), "a batch does not follow the one before")
-        expected = batch.first + len(batch.digests)
-        for index, hashed in enumerate(batch.digests, batch.first):
-            line, layers, event, found = file.take(), [], None, hashed
-            if is_version_2 and "layers" in line:
-                given = read(line, {"seed": from_hex, "layers": [text]})
-                layers, found = given.layers, given.seed
-                need(1 <= len(layers) <= 5, f"event {index} is damaged")
-                for layer in reversed(layers):
-                    found = sha(found, layer.encode(), b"\xff")
-                event = "{" + ",".join(filter(None, (each[1:-1] for each in layers[2:]))) + "}" if layers[4:] else None
-            elif line:
-                given = read(line, {"salt": from_hex, "event": text})
-                event, found = given.event, sha(given.salt, given.event.encode())
-            need(found == hashed, f"event {index} was changed")
-            yield Record(time=row.time, txId=row.txId, number=index, event=event, layers=layers,
-                         is_full=len(batch.digests) >= 1000)
+def open_event(line, listed, has_layers=True, removals=None):
+    """Returns an event with the layers that its line shows (A 1)."""
+    index, hashed, row = listed
+    layers, event, found = [], None, hashed
+    if has_layers and "layers" in line:
+        given = read(line, {"seed": from_hex, "layers": [text]})
+        layers, found = given.layers, given.seed
+        need(1 <= len(layers) <= 5, f"event {index} is damaged")
+        for layer in reversed(layers):
+            found = sha(found, layer.encode(), b"\xff")
+        event = "{" + ",".join(filter(None, (each[1:-1] for each in layers[2:]))) + "}" if layers[4:] else None
+    elif line:
+        given = read(line, {"salt": from_hex, "event": text})
+        event, found = given.event, sha(given.salt, given.event.encode())
+    need(found == hashed, f"event {index} was changed")
+    return Record(time=row.time, txId=row.txId, number=index, event=event, layers=layers, removals=removals)
+
+
+def batch_in(row):
+    batch = read(parse_json(row.value), {"first": number, "digests": [digest]})
+    return [(index, hashed, row) for index, hashed in enumerate(batch.digests, batch.first)]
+
+
+class Batches:
+    """A file of format 1 or 2 has all notices, and a line for each event of its period (A 4)."""
+
+    def __init__(self, file, trust, scope):
+        self.file, self.log, self.is_version_2 = file, scope.log.encode(), scope.format == "sealane/events/2"
+        self.noticing, self.batches = Export(None, file.checkpoint), Export(trust, file.checkpoint)
+        self.notices = Notices([row for row in file.rows(self.noticing) if row.key == self.log], self.is_version_2)
+        self.is_behind, self.last = False, None
+
+    def events(self, _ids):
+        for row in self.file.rows(self.batches):
+            batch = batch_in(row) if row.key == self.log else []
+            for listed in batch:
+                need(self.last in (None, listed[0] - 1), "a batch does not follow the one before")
+                self.last, self.is_behind = listed[0], len(batch) >= 1000
+                yield open_event(self.file.take(), listed, self.is_version_2)
+
+    def end(self, is_witnessed):
+        """Returns the facts of the file, and the level of its notices."""
+        noticed, facts = self.noticing.end(), self.batches.end()
+        maps = ("audit.notices" if self.is_version_2 else "audit.erased", "audit", b"")
+        need((noticed.map, facts.map, facts.prefix) == maps, "the maps are not those of a log")
+        has_all = (noticed.since, noticed.prefix) == (0, b"") and noticed.until >= facts.until
+        need(has_all or not self.is_version_2, "some notices are left out")
+        # Nothing signs the name of the log. Under another name, a file hides all its events.
+        facts.needs_log = facts.changes > 0 and self.last is None
+        return facts, side_level(facts, noticed, not self.is_version_2 or noticed.lacks_no_change, is_witnessed)
+
+
+class Index:
+    """A file of format 3 has the histories of some keys of the ledger's index (A 4.1)."""
+
+    def __init__(self, file, trust, scope):
+        has_tag = scope.tag is None or re.fullmatch("[A-Za-z0-9+/]{16}", scope.tag)
+        need(scope.table is not None and has_tag and scope.noticed >= scope.until, "the first line is damaged")
+        self.file, self.trust, self.scope, self.parts, self.is_behind = file, trust, scope, [], False
+        common = self.whole(self.key("common"))
+        self.start = next((row for row in reversed(common) if "from" in entry_in(row)), None)
+        first = self.start and entry_in(self.start)["from"]
+        need(type(first) is int, "the ledger has no index of its log")
+        self.has_earlier = first > 1
+        earlier = self.earlier(self.whole("", "audit.notices", self.start.time + 1)) if self.has_earlier else []
+        named = self.whole(self.key("name/" + scope.table.encode().hex()))
+        ids = {each for row in named for each in entry_in(row).get("ids", [])}
+        ids |= {each.tableId for each in Notices(earlier, True).of_table(scope.table)}
+        own = self.indexed(row for each in sorted(ids) for row in self.whole(self.key(f"notices/{each}")))
+        self.notices = Notices(earlier + notices_in(self.indexed(common) + own), True)
+        others = self.indexed(common) + (own if scope.tag else [])
+        self.others = [each for row in others if scope.since <= row.time < scope.until for each in listed_in(row)]
+
+    def key(self, name):
+        return f"{self.scope.log}/{name};"
+
+    def earlier(self, rows):
+        return [row for row in rows if row.key == self.scope.log.encode() and row.txId.seqno < self.start.txId.seqno]
+
+    def indexed(self, rows):
+        return [row for row in rows if row.txId.seqno >= self.start.txId.seqno]
+
+    def whole(self, key, name="audit.index", until=None, first=None):
+        """Reads an export of notices. Only one of removals comes with its first page."""
+        part = IndexPart(None, self.file.checkpoint, (name, key.encode(), 0, until or self.scope.noticed))
+        rows = list(self.file.rows(part, first))
+        self.parts.append((part.end(), None if first else part.recorded_at()))
+        return rows
+
+    def events(self, ids):
+        scope, start = self.scope, self.start.time
+        keys = [f"row/{scope.tag}"] if scope.tag else [f"table/{each}" for each in ids]
+        questions = [("audit.index", self.key(each).encode(), scope.since, scope.until) for each in keys]
+        if self.has_earlier and scope.since <= start:
+            questions.insert(0, ("audit", b"", scope.since, min(scope.until, start + 1)))
+        for question in questions:
+            is_last = question == questions[-1]
+            part, removing = IndexPart(self.trust if is_last else None, self.file.checkpoint, question), []
+            while not part.is_done:
+                page = self.file.take_page()
+                if str(page[0].get("prefix")).startswith(f"{scope.log}/removals/"):
+                    removing += self.whole(page[0]["prefix"], first=page)
+                    continue
+                rows, removals, removing = part.add(*page), Notices(notices_in(removing), True), []
+                for listed in self.listed_on(rows, question[0], is_last and part.is_done):
+                    yield open_event(self.file.take(), listed, removals=removals)
+            self.parts.append((part.end(), part.recorded_at()))
+
+    def listed_on(self, rows, name, is_end):
+        listed = []
+        for row in self.earlier(rows) if name == "audit" else self.indexed(rows):
+            if name == "audit":
+                own = batch_in(row)
+                self.is_behind = len(own) >= 1000 and self.scope.until <= self.start.time
+            else:
+                own, self.is_behind = listed_in(row), entry_in(row).get("isFull") is True
+            listed += own
+        end = float("inf") if is_end else listed[-1][0] if listed else 0
+        listed += [each for each in self.others if each[0] <= end]
+        self.others = [each for each in self.others if each[0] > end]
+        return sorted(listed, key=lambda each: each[0])
+
+    def end(self, is_witnessed):
+        *sides, (facts, last) = self.parts
+        need(all(at is None or at <= last for _, at in sides), "a part was not recorded with the others")
+        facts.needs_log, facts.keyCodecs = False, None
+        levels = [side_level(facts, side, at is None or side.lacks_no_change, is_witnessed) for side, at in sides]
+        return facts, weakest(*levels)
+
+
+class IndexPart(Export):
+    """An export that must answer one question. With a prefix, it is the history of that key."""
+
+    def __init__(self, trust, checkpoint, question):
+        super().__init__(trust, checkpoint)
+        self.question, self.link = question, None
+
+    def rows_of(self, transaction):
+        for change in transaction.stamp.changes.shown if self.page.prefix else []:
+            need(change.key == self.page.prefix and self.link in (None, change.previous), "an entry is left out")
+            self.link = transaction.txId.seqno
+        return super().rows_of(transaction)
+
+    def recorded_at(self):
+        return self.page.statement.txId.seqno if self.page.statement else float("inf")
+
+    def end(self):
+        facts = super().end()
+        is_answer = (facts.map, facts.prefix, facts.since, facts.until) == self.question
+        need(is_answer and facts.is_over, "a part is left out, or is about something else")
+        return facts
+
+
+def entry_in(row):
+    entry = row.value and json.loads(row.value)
+    need(isinstance(entry, dict), "the ledger has no entry of an index here")
+    return entry
+
+
+def listed_in(row):
+    return [(number(index), digest(hashed), row) for index, hashed in entry_in(row).get("events", [])]
+
+
+def notices_in(rows):
+    """Returns the notices in entries of the index, each as a value of the map of notices."""
+    pairs = [(notice, row.time) for row in rows for notice in entry_in(row).get("notices", [])]
+    pairs.sort(key=lambda pair: pair[0]["number"])
+    return [Record(value=json.dumps([notice]), time=arrived) for notice, arrived in pairs]
 
 
 def play_back(events, notices, own, lost):
@@ -1580,13 +1727,15 @@ def play_back(events, notices, own, lost):
 
 
 def check_audit_log(file, trust, is_witnessed, on_row):
-    scope = read(file.take(), {"format": text, "log": text, "table?": text, "tag?": text, "stateOf?": number})
-    log, table, is_version_2 = scope.log, scope.table, scope.format == "sealane/events/2"
+    is_indexed = file.ahead["format"] == "sealane/events/3"
+    times = {"since": number, "until": number, "noticed": number} if is_indexed else {}
+    scope = read(file.take(), {"format": text, "log": text, "table?": text, "tag?": text, "stateOf?": number, **times})
+    log, table, has_layers = scope.log, scope.table, scope.format != "sealane/events/1"
     need(re.fullmatch("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}", log), "no log can have this name")
     parts = [each for each in (scope.tag, scope.stateOf) if each is not None]
-    need(len(parts) <= (table is not None) <= is_version_2, "the first line is damaged")
-    noticing, batches = Export(None, file.checkpoint), Export(trust, file.checkpoint)
-    notices = Notices([row for row in file.rows(noticing) if row.key == log.encode()], is_version_2)
+    need(len(parts) <= (table is not None) <= has_layers, "the first line is damaged")
+    source = (Index if is_indexed else Batches)(file, trust, scope)
+    notices = source.notices
     own = [] if table is None else notices.of_table(table)
     watch = next((each for each in own if scope.stateOf in (None, each.number)), None)
     need(table is None or watch, "the log has never watched that table")
@@ -1601,27 +1750,22 @@ def check_audit_log(file, trust, is_witnessed, on_row):
         is_of_row = tags is None or tags["clears"] or scope.tag in (tags["from"], tags["to"])
         return json.loads(event.layers[0])["tableId"] in ids and is_of_row
 
-    events = filter(is_chosen, events_of(file, batches, log, is_version_2))
+    events = filter(is_chosen, source.events(sorted(ids)))
     counts = {"shown": 0, "erased": 0, "missing": 0}
     for event, copies in ((each, 1) for each in events) if scope.stateOf is None else play_back(events, notices, own, lost):
-        event.state = "shown" if event.event is not None else notices.fate(event.number, event.time, event.layers)
+        event.state = "shown" if event.event is not None else notices.fate(event)
         counts[event.state] = counts.get(event.state, 0) + copies
         tags = json.loads(event.layers[1]) if scope.tag and key is None and event.layers[3:] else None
         if tags and (tags["to"] or tags["from"]) == scope.tag:
             key = raw_members(raw_members(event.layers[3])["key"])
+        del event.removals
         on_row(event)
-    noticed, facts = noticing.end(), batches.end()
-    maps = ("audit.notices" if is_version_2 else "audit.erased", "audit", b"")
-    need((noticed.map, facts.map, facts.prefix) == maps, "the maps are not those of a log")
-    has_all = (noticed.since, noticed.prefix) == (0, b"") and noticed.until >= facts.until
-    need(has_all or not is_version_2, "some notices are left out")
-    of_notices = side_level(facts, noticed, not is_version_2 or noticed.lacks_no_change, is_witnessed)
+    facts, of_notices = source.end(is_witnessed)
     facts.level = "unconfirmed" if counts["missing"] else level_of(facts, is_witnessed)
-    if counts["erased"] or is_version_2:
+    if counts["erased"] or has_layers:
         facts.level = weakest(facts.level, of_notices)
     del facts.map, facts.prefix  # The file has the events of one log, and not the whole map.
-    # Nothing signs the name of the log. Under another name, a file hides all its events.
-    facts.log, facts.events, facts.needs_log = log, counts, facts.changes > 0 and not seen
+    facts.log, facts.events = log, counts
     if table is not None:
         facts.table = table
     if scope.tag is not None:
@@ -1630,7 +1774,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     if scope.stateOf is None:
         facts.doubts += doubts_of_period(facts, notices, own, scope, key)
     else:
-        facts.doubts += doubts_of_state(facts, notices, watch, seen, lost)
+        facts.doubts += doubts_of_state(facts, notices, watch, seen, lost, source.is_behind)
         facts.at = facts.until - 1
         del facts.since, facts.until
     return facts
@@ -1647,12 +1791,12 @@ def doubts_of_period(facts, notices, own, scope, key):
     return doubts
 
 
-def doubts_of_state(facts, notices, watch, seen, lost):
+def doubts_of_state(facts, notices, watch, seen, lost, is_behind):
     own = [each for each in notices.of_table(facts.table, facts.until) if min(each.since, each.arrived) < facts.until]
     last_watch = [each for each in own if each.what == "watch"][-1:]
     need(last_watch == [watch] and seen and seen[0].number <= watch.number, "it does not begin with that table's log")
     states = [each.what for each in own if each.tableId == watch.tableId]
-    is_whole = states[-1] == "settled" and not seen[-1].is_full and not facts.events.get("expired")
+    is_whole = states[-1] == "settled" and not is_behind and not facts.events.get("expired")
     is_whole = is_whole and all(restore.arrived < facts.until for restore in lost)
     return [] if is_whole else ["The log did not have every row of the table then, or no longer has."]
 

@@ -1,10 +1,13 @@
 /** Reads the events of the database beside the digests that the ledger proves. */
 import type { ExportPage } from "@sealane/client/proofs";
 import { Notices, readBatch } from "@sealane/receipt/audit";
+import type { ListedEvent } from "@sealane/verify/internal";
 import { equalBytes, utf8 } from "@sealane/wire";
 import { isWhole, type Sealed, type Stored, seal } from "./event.js";
+import { isRemoved } from "./indexed.js";
+import { BATCH_EVENTS_MAX } from "./limits.js";
 import { headOf, type OpenLog } from "./log.js";
-import { storedFrom } from "./stored.js";
+import { type Found, storedAt, storedFrom } from "./stored.js";
 
 export interface Period {
   readonly since: Date;
@@ -52,10 +55,31 @@ export async function* compare(log: OpenLog, period: Period): AsyncGenerator<Exp
     }
     events ??= storedFrom(log.query, each.number, Number.MAX_SAFE_INTEGER - 2 ** 32);
     if (next === undefined || next.number < each.number) next = (await events.next()).value ?? undefined;
-    const stored = next?.number === each.number && next.id !== null ? next : undefined;
-    const sealed = stored && seal(stored);
-    yield { ...each, stored, sealed: sealed?.digest === each.digest ? sealed : undefined };
+    yield compared(each, next?.number === each.number ? next : undefined);
   }
+}
+
+/** Like `compare`, for events that the index has listed. It reads no others. */
+export async function* compareListed({ query }: OpenLog, listed: readonly ListedEvent[]): AsyncGenerator<Compared> {
+  for (let at = 0; at < listed.length; ) {
+    const first = listed[at]?.number ?? 0;
+    const near = listed.slice(at, at + BATCH_EVENTS_MAX).filter(({ number }) => number < first + BATCH_EVENTS_MAX);
+    const all = await query<Found>("select * from numbered($1::bigint, $2::bigint)", first, near.at(-1)?.number);
+    const ids = new Map(all.map(({ number, id }) => [number, id]));
+    // No event has the id 0.
+    const found = near.map(({ number }) => ({ number, id: ids.get(number) ?? 0 }));
+    for await (const events of storedAt(query, found)) {
+      for (const [index, { number, digest, batch }] of listed.slice(at, at + events.length).entries())
+        yield compared({ number, digest, time: batch.time }, events[index]);
+      at += events.length;
+    }
+  }
+}
+
+function compared(event: Recorded, found: Stored | undefined): Compared {
+  const stored = found?.id === null ? undefined : found;
+  const sealed = stored && seal(stored);
+  return { ...event, stored, sealed: sealed?.digest === event.digest ? sealed : undefined };
 }
 
 /** The number of the last event that the ledger got before this time. */
@@ -94,6 +118,5 @@ export async function readNotices(log: OpenLog, until: Date, notices = new Notic
 
 /** Whether the ledger says that its content is gone, although the database has it. */
 export function isBack({ number, stored }: Compared, notices: Notices): boolean {
-  const isGone = notices.naming("erase", number) ?? notices.naming("expire", number);
-  return isGone !== undefined && stored !== undefined && isWhole(stored);
+  return isRemoved(notices, number) && stored !== undefined && isWhole(stored);
 }

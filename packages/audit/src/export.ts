@@ -1,12 +1,24 @@
 /** Writes the auditor's file of a log, of one table or of one row (docs/spec/audit-log.md §4). */
 
 import { auditFileEnd, auditFilePage, auditFileStart, DEPTH, EVENTS_FORMAT_2, Notices } from "@sealane/receipt/audit";
+import { EVENTS_FORMAT_3, Listing, type Noticed } from "@sealane/verify/internal";
 import { isDate } from "@sealane/wire/internal";
-import { type Compared, compare, isBack, lastBefore, noticePages, readNotices } from "./compare.js";
+import {
+  type Compared,
+  compare,
+  compareListed,
+  isBack,
+  lastBefore,
+  noticePages,
+  type Period,
+  readNotices,
+} from "./compare.js";
 import { AuditError, misuse } from "./errors.js";
 import { isWhole } from "./event.js";
+import { noticedOf, pagesOf, removalsOf } from "./indexed.js";
 import type { OpenLog } from "./log.js";
 import { type Key, type Subject, tagOf } from "./subject.js";
+import { versionsOf } from "./versions.js";
 
 export interface ExportOptions {
   /** The period ends before `until`. Default: from the first event until now. */
@@ -25,7 +37,7 @@ export interface ExportOptions {
 
 /** What a file is about. */
 interface Choice {
-  readonly scope: object;
+  readonly scope: { readonly table: string; readonly tag?: string; readonly stateOf?: number };
   readonly since: Date;
   /** How many layers of the event the file shows. */
   depthOf(event: Compared): number;
@@ -47,24 +59,63 @@ export async function* exportFile(
 ): AsyncGenerator<string, void> {
   const { record, at } = options;
   const until = isDate(at) ? new Date(at.getTime() + 1) : (options.until ?? now);
-  const choice = subject && (await choose(log, subject, options, until, await readNotices(log, now)));
+  // Several exports fit together only if their period is over.
+  const noticed = subject && until <= now ? await noticedOf(log, subject.table, now, record) : undefined;
+  const choice =
+    subject && (await choose(log, subject, options, until, noticed?.notices ?? (await readNotices(log, now))));
+  const period = { since: choice?.since ?? options.since ?? new Date(0), until, record };
+  const lines =
+    noticed && choice ? indexedLines(log, period, now, choice, noticed) : allLines(log, period, now, choice);
   yield auditFileStart(serviceCertificate);
-  yield auditFilePage(JSON.stringify({ format: EVENTS_FORMAT_2, log: log.name, ...choice?.scope }));
-  const notices = new Notices();
-  for await (const page of noticePages(log, { until: until > now ? until : now, record }, notices))
-    yield auditFilePage(page);
-  for await (const each of compare(log, { since: choice?.since ?? options.since ?? new Date(0), until, record })) {
-    if ("page" in each) yield auditFilePage(each.page);
-    else yield auditFilePage(JSON.stringify(lineOf(each, choice?.depthOf(each) ?? DEPTH.whole, notices)));
-  }
+  for await (const line of lines) yield auditFilePage(line);
   yield auditFileEnd();
 }
 
-function lineOf(event: Compared, wanted: number, notices: Notices): object {
+/** Format 2 has a line for each event of the period. */
+async function* allLines(log: OpenLog, period: Period, now: Date, choice: Choice | undefined): AsyncGenerator<string> {
+  const { until, record } = period;
+  yield JSON.stringify({ format: EVENTS_FORMAT_2, log: log.name, ...choice?.scope });
+  const notices = new Notices();
+  yield* noticePages(log, { until: until > now ? until : now, record }, notices);
+  for await (const each of compare(log, period))
+    yield "page" in each ? each.page : JSON.stringify(lineOf(each, choice?.depthOf(each) ?? DEPTH.whole, [notices]));
+}
+
+/** Format 3 has only the events that the ledger's index lists. */
+async function* indexedLines(
+  log: OpenLog,
+  { since, until, record }: Period,
+  now: Date,
+  choice: Choice,
+  noticed: Noticed & { readonly pages: readonly string[] },
+): AsyncGenerator<string> {
+  const scope = {
+    log: log.name,
+    ...choice.scope,
+    since: since.getTime(),
+    until: until.getTime(),
+    noticed: now.getTime(),
+  };
+  yield JSON.stringify({ format: EVENTS_FORMAT_3, ...scope });
+  yield* noticed.pages;
+  const listing = new Listing(scope, noticed);
+  for (const part of listing.parts) {
+    for await (const { page, changes, facts } of pagesOf(log, part, record)) {
+      const listed = listing.eventsOn(part, changes, facts !== undefined && part === listing.parts.at(-1));
+      const numbers = listed.map(({ number }) => number);
+      const { removals, pages } = await removalsOf(log, numbers, now);
+      yield* [...pages, page];
+      for await (const each of compareListed(log, listed))
+        yield JSON.stringify(lineOf(each, choice.depthOf(each), [noticed.notices, removals]));
+    }
+  }
+}
+
+function lineOf(event: Compared, wanted: number, notices: readonly Notices[]): object {
   const { stored, sealed } = event;
   if (stored === undefined || sealed === undefined || wanted === 0) return {};
   // What a restore has brought back stays out of the file.
-  const hasAll = isWhole(stored) && !isBack(event, notices);
+  const hasAll = isWhole(stored) && !notices.some((each) => isBack(event, each));
   if (stored.oldDigest !== null)
     return hasAll && wanted === DEPTH.whole ? { salt: stored.salt, event: stored.oldText } : {};
   const canShowRow = wanted === DEPTH.row && sealed.layers.length === DEPTH.row;
@@ -91,9 +142,7 @@ async function choose(
     return ids.has(`${event.stored?.tableId}`) ? inside(event) : DEPTH.table;
   };
   if (options.at !== undefined) {
-    const sql = "select array(select versions($1::int, $2::bigint)) as numbers";
-    const [row] = await log.slowQuery<{ numbers: number[] }>(sql, watch.tableId, await lastBefore(log, until));
-    const versions = new Set(row?.numbers);
+    const versions = await versionsOf(log, watch.tableId ?? 0, await lastBefore(log, until));
     const isShown = ({ number, stored }: Compared) => versions.has(number) || stored?.notice !== null;
     return {
       scope: { table, stateOf: watch.number },

@@ -11,5 +11,9 @@ export const BATCH_ERASED_MAX = 10_000;
  * line of an auditor's file.
  */
 export const ROW_BYTES_MAX = 12 * 1024 * 1024;
+/** The first two layers of an undamaged event are shorter than this. */
+export const LAYER_CHARS_MAX = 160;
+/** So many ranges of events fit into one URL. */
+export const RANGES_ASKED_MAX = 200;
 export const LOG_NAME = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/;
 export const NAME_RULE = 'give the log a "name" of 1 to 64 letters, digits and "_.-"';

@@ -30,13 +30,16 @@ export interface Head {
   readonly count: number;
   /** The mark of its last batch. Release 0.3.0 sent none. */
   readonly mark: string | null;
+  /** The index has all events from this one on, or null. Nodes of release 0.4.0 know no index. */
+  readonly indexedFrom?: number | null;
 }
 
 export async function headOf({ name: log, ledger }: Pick<Log, "name" | "ledger">, signal: AbortSignal): Promise<Head> {
-  const { count, mark } = fieldsOf(await ledger.call("GET /audit/logs/:log", { params: { log }, signal }));
+  const { count, mark, indexedFrom } = fieldsOf(await ledger.call("GET /audit/logs/:log", { params: { log }, signal }));
   if (typeof count !== "number" || !Number.isSafeInteger(count) || count < 0)
     throw new AuditError("other-release", "the service does not run the application of audit logs");
-  if (typeof mark === "string" || mark === null) return { count, mark };
+  const index = typeof indexedFrom === "number" || indexedFrom === null ? { indexedFrom } : {};
+  if (typeof mark === "string" || mark === null) return { count, mark, ...index };
   throw new AuditError(
     "other-release",
     "the nodes run the application of release 0.3.0. Upgrade them. Events wait until then",

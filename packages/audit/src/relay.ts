@@ -4,10 +4,12 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { ClientError } from "@sealane/client";
+import { DEPTH } from "@sealane/receipt/audit";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import type { Query } from "./database.js";
 import { copyError } from "./errors.js";
-import { type Stored, seal } from "./event.js";
+import { type Sealed, type Stored, seal } from "./event.js";
+import { LAYER_CHARS_MAX } from "./limits.js";
 import { type Head, headOf, type Log, spansOf } from "./log.js";
 import { NOT_THE_LOG } from "./sql/numbering.js";
 import { storedFrom } from "./stored.js";
@@ -30,9 +32,12 @@ export async function flush(log: Log, signal: AbortSignal): Promise<void> {
       erased: [],
       digests: [] as string[],
       notices: [] as object[],
+      ...(head.indexedFrom !== undefined && { openings: [] as (string[] | null)[] }),
     };
     for await (const event of storedFrom(query, body.first, batch.last)) {
-      body.digests.push(seal(event)?.digest ?? NO_DIGEST);
+      const sealed = seal(event);
+      body.digests.push(sealed?.digest ?? NO_DIGEST);
+      body.openings?.push(openingOf(sealed));
       if (event.notice !== null || event.oldErased !== null) body.notices.push(await noticeOf(query, event));
     }
     try {
@@ -78,6 +83,12 @@ export async function repeat(
     }
     await delay(pauseMs, undefined, { signal }).catch(() => {});
   }
+}
+
+/** Shows the ledger the table and the tags of an event, for its index. */
+function openingOf(sealed: Sealed | undefined): string[] | null {
+  const [seed, layers = []] = [sealed?.seeds[DEPTH.tags], sealed?.layers.slice(0, DEPTH.tags)];
+  return seed !== undefined && layers.every(({ length }) => length <= LAYER_CHARS_MAX) ? [seed, ...layers] : null;
 }
 
 async function noticeOf(query: Query, event: Stored): Promise<object> {

@@ -17,6 +17,7 @@ import { mapPath } from "./past.js";
 const AUDIT_ENDPOINTS = new Map([
   ["audit", "/audit/batches"],
   ["audit.erased", "/audit/erasures"],
+  ["audit.index", "/audit/index"],
   ["audit.notices", "/audit/notices"],
 ]);
 /** With these the service does not answer this question. Any other error ends the check. */
@@ -65,13 +66,12 @@ export function serviceReference(named: string | undefined, asking: Asking): Ref
     async period({ map, prefix, since, until }, onChanges) {
       const period = { since: new Date(since), until: new Date(until) };
       const given = endpointFor(map);
-      const ofAudit = prefix.length === 0 ? AUDIT_ENDPOINTS.get(map) : undefined;
+      const ofAudit = prefix.length === 0 || map === "audit.index" ? AUDIT_ENDPOINTS.get(map) : undefined;
       const shown = contentOf(prefix);
+      const text = (typeof shown === "string" && shown) || undefined;
       const ways = [
-        ...(given === undefined
-          ? []
-          : [{ endpoint: given, prefix: (typeof shown === "string" && shown) || undefined }]),
-        ...(ofAudit === undefined ? [] : [{ endpoint: ofAudit }]),
+        ...(given === undefined ? [] : [{ endpoint: given, prefix: text }]),
+        ...(ofAudit === undefined ? [] : [{ endpoint: ofAudit, prefix: text }]),
         ...(given === undefined ? [{ endpoint: mapPath(map, "changes?prefix64", prefix) }] : []),
       ];
       let refusal = otherQuestion;

@@ -3,14 +3,13 @@
  * programs that make evidence, such as a node or a witness, or that check it page by page.
  */
 
+export { readBatch, readErased } from "./audit-file/batches.js";
 export {
   type AuditFacts,
   AuditFileCheck,
   type AuditRow,
   EVENTS_FORMAT,
   EVENTS_FORMAT_2,
-  readBatch,
-  readErased,
 } from "./audit-file/events.js";
 export { CALLERS_LINE } from "./audit-file/file-check.js";
 export { DEPTH, eventText, rawMembers } from "./audit-file/layers.js";

@@ -8,13 +8,17 @@
  *     {"seed","layers"}    one line for each event of the log on it, or {} without its content
  */
 
-import { equalBytes, fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
+import { fromUtf8 } from "@sealane/wire";
 import { membersIn } from "../proof/document.js";
 import { ExportCheck } from "../proof/export-check.js";
 import type { ExportFacts, ProvenChange, SidePart } from "../proof/facts.js";
 import type { ProofOptions } from "../proof/page-check.js";
 import { blamePage, sideOptions, sidePart } from "../proof/side-part.js";
-import { falseFile, openEvent, strictly } from "./layers.js";
+import { BATCHES, changesOf, eventsIn, type ListedEvent, NOTICES, readErased } from "./batches.js";
+import { TAG } from "./index-keys.js";
+import { IndexedFileCheck } from "./indexed-file.js";
+import { falseFile, openEvent } from "./layers.js";
+import type { IndexedScope } from "./listing.js";
 import { Notices } from "./notices.js";
 import { type AuditRow, type EventFacts, type Scope, Selection } from "./selection.js";
 
@@ -23,10 +27,9 @@ export type { AuditRow };
 /** Release 0.3.0 wrote this format. It has neither layers nor notices other than erasures. */
 export const EVENTS_FORMAT = "sealane/events/1";
 export const EVENTS_FORMAT_2 = "sealane/events/2";
-const BATCHES = "audit";
-const NOTICES = "audit.notices";
+/** The file of one table or row, which `indexed-file.ts` checks. */
+export const EVENTS_FORMAT_3 = "sealane/events/3";
 const ERASURES = "audit.erased";
-const BATCH_EVENTS_MAX = 1_000;
 const LOG_NAME = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/;
 
 export interface AuditFacts extends ExportFacts {
@@ -43,13 +46,14 @@ export class AuditFileCheck {
   readonly #options: ProofOptions;
   readonly #pages: ExportCheck;
   #scope: (Scope & { readonly isVersion2: boolean }) | undefined;
+  #indexed: IndexedFileCheck | undefined;
   #noticePages: ExportCheck | undefined;
   readonly #notices = new Notices();
   readonly #noticeTexts: string[] = [];
   /** Set once the notices have ended. */
   #log: { readonly noticed: ExportFacts; readonly selection: Selection } | undefined;
   /** The events whose lines must follow, the last one first. */
-  #awaited: { readonly number: number; readonly digest: string; readonly batch: ProvenChange }[] = [];
+  #awaited: ListedEvent[] = [];
   #nextNumber: number | undefined;
   #isBatchFull = false;
   #lastRows: readonly AuditRow[] = [];
@@ -60,12 +64,12 @@ export class AuditFileCheck {
   }
 
   get time(): number | undefined {
-    return this.#pages.time;
+    return (this.#indexed ?? this.#pages).time;
   }
 
   /** Whether the next line must be an event, whose digest an earlier line has. */
   get awaitsEvent(): boolean {
-    return this.#awaited.length > 0;
+    return this.#indexed?.awaitsEvent ?? this.#awaited.length > 0;
   }
 
   /** The rows of a table at a date. Only `end` knows them. */
@@ -75,9 +79,13 @@ export class AuditFileCheck {
 
   /** @returns Rows that **are not proven until `end` succeeds.** Add nothing after an error. */
   async add(line: string): Promise<readonly AuditRow[]> {
+    if (this.#indexed !== undefined) return this.#indexed.add(line);
     if (this.#scope === undefined) {
-      this.#scope = this.#pages.cursor === undefined ? scopeIn(line) : undefined;
-      return this.#scope === undefined ? this.#pages.add(line) : [];
+      const members = this.#pages.cursor === undefined ? membersIn(line) : {};
+      if (members.format === EVENTS_FORMAT_3)
+        this.#indexed = new IndexedFileCheck(indexedScopeIn(members), this.#options);
+      else this.#scope = scopeIn(members);
+      return (this.#indexed ?? this.#scope) === undefined ? this.#pages.add(line) : [];
     }
     const awaited = this.#awaited.pop();
     if (this.#log === undefined) await this.#addNotices(line, this.#scope);
@@ -90,6 +98,11 @@ export class AuditFileCheck {
   }
 
   async end(): Promise<AuditFacts> {
+    if (this.#indexed !== undefined) {
+      const ended = await this.#indexed.end();
+      this.#lastRows = ended.rows;
+      return ended.facts;
+    }
     const facts = await this.#pages.end();
     if (this.#scope === undefined) return facts;
     if (this.#awaited.length > 0) throw falseFile("an event is left out");
@@ -143,27 +156,35 @@ export class AuditFileCheck {
 
   async #addBatches(line: string): Promise<void> {
     for (const batch of this.#own(await this.#pages.add(line))) {
-      const { first, digests } = readBatch(batch.value);
+      const { first, events, isFull } = eventsIn(batch);
       if (first !== (this.#nextNumber ?? first)) throw falseFile("the numbers of its events have a gap");
-      this.#nextNumber = first + digests.length;
-      this.#isBatchFull = digests.length >= BATCH_EVENTS_MAX;
-      for (const [index, digest] of digests.entries()) this.#awaited.push({ number: first + index, digest, batch });
+      this.#nextNumber = first + events.length;
+      this.#isBatchFull = isFull;
+      for (const event of events) this.#awaited.push(event);
     }
     this.#awaited = this.#awaited.reverse();
   }
 
   #own(changes: readonly ProvenChange[]): readonly ProvenChange[] {
-    const log = utf8(this.#scope?.log ?? "");
-    return changes.filter(({ key }) => equalBytes(key, log));
+    return changesOf(this.#scope?.log ?? "", changes);
   }
 }
 
 export function isEventsFormat(format: unknown): boolean {
-  return format === EVENTS_FORMAT || format === EVENTS_FORMAT_2;
+  return format === EVENTS_FORMAT || format === EVENTS_FORMAT_2 || format === EVENTS_FORMAT_3;
 }
 
-function scopeIn(line: string): (Scope & { readonly isVersion2: boolean }) | undefined {
-  const { format, log, table, tag, stateOf, ...others } = membersIn(line);
+function indexedScopeIn({ since, until, noticed, ...members }: Readonly<Record<string, unknown>>): IndexedScope {
+  const scope = scopeIn({ ...members, format: EVENTS_FORMAT_2 });
+  const hasTimes = typeof since === "number" && typeof until === "number" && typeof noticed === "number";
+  // A file must not choose which gaps it shows.
+  if (!hasTimes || noticed < until || scope?.table === undefined || (scope.tag !== undefined && !TAG.test(scope.tag)))
+    throw falseFile("its first line is damaged");
+  return { ...scope, table: scope.table, since, until, noticed };
+}
+
+function scopeIn(members: Readonly<Record<string, unknown>>): (Scope & { readonly isVersion2: boolean }) | undefined {
+  const { format, log, table, tag, stateOf, ...others } = members;
   if (!isEventsFormat(format) || typeof log !== "string") return undefined;
   if (!LOG_NAME.test(log)) throw falseFile("no audit log can have the name that it gives");
   const scope = { log, isVersion2: format === EVENTS_FORMAT_2 };
@@ -175,25 +196,6 @@ function scopeIn(line: string): (Scope & { readonly isVersion2: boolean }) | und
       return { ...scope, table, stateOf };
   }
   throw falseFile("its first line is damaged");
-}
-
-/** Reads a value of the map of batches. @throws {ReceiptError} `false-proof`. */
-export function readBatch(value: Uint8Array | undefined): { first: number; digests: readonly string[] } {
-  const { first, digests } = fieldsOf(jsonOf(value));
-  const isList = Array.isArray(digests) && digests.every((one) => typeof one === "string");
-  if (isList && typeof first === "number" && Number.isSafeInteger(first)) return { first, digests };
-  throw falseFile("the ledger has no batch of events here");
-}
-
-/** Reads the erasures that release 0.3.0 has written. @throws {ReceiptError} `false-proof`. */
-export function readErased(value: Uint8Array | undefined): readonly number[] {
-  const numbers = jsonOf(value);
-  if (Array.isArray(numbers) && numbers.every(Number.isSafeInteger)) return numbers;
-  throw falseFile("the ledger has no list of erased events here");
-}
-
-function jsonOf(value: Uint8Array | undefined): unknown {
-  return value && strictly(() => JSON.parse(fromUtf8(value)));
 }
 
 /** Two notices differ in their numbers. Two erasures of release 0.3.0 may be equal. */

@@ -2,6 +2,7 @@
  * An event of version 2 is five JSON objects, each hashed over the digest of the next one
  * (docs/spec/audit-log.md §1). So a file can show the outer layers, and hide the inner ones.
  */
+import { sha256 } from "@noble/hashes/sha2.js";
 import { base64, concatBytes, fieldsOf, fromHex, utf8 } from "@sealane/wire";
 import { ReceiptError } from "../receipt/errors.js";
 import type { ReceiptCrypto } from "../receipt/receipt-crypto.js";
@@ -41,6 +42,13 @@ export async function openEvent(
   if (base64(found) !== digest) throw falseFile(`event ${number} is not the one in the ledger`);
   if (typeof event === "string") return { text: event, layers: [] };
   return { text: layers.length === DEPTH.whole ? eventText(layers) : undefined, layers };
+}
+
+/** The digest that a seed in hex and the layers above it give, in base64. */
+export function eventDigest(seed: string, layers: readonly string[]): string {
+  return base64(
+    layers.reduceRight<Uint8Array>((inner, layer) => sha256(concatBytes(inner, utf8(layer), END)), fromHex(seed)),
+  );
 }
 
 /** Joins the members of the layers that are meant for people. */

@@ -74,13 +74,19 @@ export class Notices {
    * Says why an event has no content. One of version 2 must keep its head, and may be erased only
    * if that head says so.
    * @param head - Its third layer, if that is left.
+   * @param removals - Further erasures and expiries.
    */
-  fateOf(number: number, arrived: number, head: string | undefined): { absent: Absence; by?: Notice | undefined } {
+  fateOf(
+    number: number,
+    arrived: number,
+    head: string | undefined,
+    removals?: Notices,
+  ): { absent: Absence; by?: Notice | undefined } {
     const isOld = number < this.#start && head === undefined;
     const { erasable = isOld, at } = fieldsOf(head && strictly(() => JSON.parse(head)));
-    const erasure = this.naming("erase", number);
+    const erasure = this.naming("erase", number) ?? removals?.naming("erase", number);
     if (erasure !== undefined && erasable === true) return { absent: "erased", by: erasure };
-    const expiry = this.naming("expire", number);
+    const expiry = this.naming("expire", number) ?? removals?.naming("expire", number);
     const isDue = expiry !== undefined && (arrived < expiry.before || timeOf(at) < expiry.before);
     if (isDue && (isOld || head !== undefined)) return { absent: "expired", by: expiry };
     const restore = head === undefined ? this.naming("restore", number) : undefined;

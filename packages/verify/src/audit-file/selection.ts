@@ -1,7 +1,7 @@
 /**
  * Chooses the rows of a file for an audit log, and counts them (docs/spec/audit-log.md §4). A file
- * for one table or row still has a line for every event. It must show enough of each to prove that
- * the event is about something else.
+ * for one table or row may list other events too. It must show enough of each to prove that the
+ * event is about something else.
  */
 import { fieldsOf, utf8 } from "@sealane/wire";
 import type { ProvenChange, UserRecord } from "../proof/facts.js";
@@ -63,6 +63,8 @@ export interface Scope {
 export interface Arrived extends Opened {
   readonly number: number;
   readonly batch: ProvenChange;
+  /** The erasures and expiries that came with its page. */
+  readonly removals?: Notices;
 }
 
 interface Version {
@@ -142,7 +144,12 @@ export class Selection {
     return { facts, rows };
   }
 
-  #count({ number, batch, layers }: Arrived, text: string | undefined, key = `${number}`, copies = 1): AuditRow {
+  #count(
+    { number, batch, layers, removals }: Arrived,
+    text: string | undefined,
+    key = `${number}`,
+    copies = 1,
+  ): AuditRow {
     const type = this.#scope.stateOf === undefined ? "event" : "row";
     const row: AuditRow = {
       ...batch,
@@ -158,7 +165,7 @@ export class Selection {
       return { ...row, value: utf8(text), caller: who?.startsWith('"') ? plainText(who) : undefined };
     }
     const head = layers[DEPTH.head - 1];
-    const { absent, by } = this.#notices.fateOf(number, batch.time, head);
+    const { absent, by } = this.#notices.fateOf(number, batch.time, head, removals);
     this.#counts[absent] += copies;
     const removal = by?.who === undefined ? undefined : { who: by.who, time: by.arrived };
     return { ...row, absent, ...(head !== undefined && { head }), ...(removal && { removal }) };

@@ -1,4 +1,5 @@
 /** Takes the time stamps for a file from a log, and says what they lack. It verifies nothing. */
+import { EVENTS_FORMAT_3 } from "../audit-file/events.js";
 import { readAuditLines } from "../audit-file/lines.js";
 import { durationText } from "../describe/timestamps.js";
 import type { FileContent } from "../kinds.js";
@@ -92,22 +93,33 @@ async function needsOf(file: FileContent, all: readonly Logged[], timeline: Time
   const evidence = await pagedEvidence(file);
   const authorities = [...new Set(all.map(({ authority }) => authority))];
   let needs: Needs | undefined;
+  /** The events of a table or a row are in several exports, so their entries must be sorted. */
+  let gathered: { readonly since: number; readonly until: number; entries: Span["inside"] } | undefined;
+  const add = (own: Needs, entries: Span["inside"]): void => {
+    for (const entry of entries) {
+      for (const choice of own.choices) choice.add(entry);
+      own.last = entry.seqno;
+      own.delayMs = Math.max(own.delayMs, (timeline.firstOver(entry.seqno)?.timeMs ?? 0) - entry.time);
+    }
+  };
   for await (const line of evidence.kind === "proof" ? [evidence.content] : readAuditLines(evidence.content)) {
     const page = membersIn(line);
+    if (page.format === EVENTS_FORMAT_3)
+      gathered = { since: Number(page.since), until: Number(page.until), entries: [] };
     if (!Array.isArray(page.transactions)) continue;
     const span = spanOf(page);
-    // Callers and notices come first. Only the last export of a file has its changes.
+    // Callers and notices come first. Only the last export of any other file has its changes.
     if (needs === undefined || page.cursor === undefined) {
       const choices = authorities.map((number) => new Choice(all.filter(({ authority }) => authority === number)));
       needs = { span, hasPrefix: Boolean(page.prefix), choices, last: 0, delayMs: 0 };
     }
     needs.span = span;
-    for (const entry of span.inside) {
-      for (const choice of needs.choices) choice.add(entry);
-      needs.last = entry.seqno;
-      needs.delayMs = Math.max(needs.delayMs, (timeline.firstOver(entry.seqno)?.timeMs ?? 0) - entry.time);
-    }
+    if (gathered === undefined) add(needs, span.inside);
+    else gathered.entries = gathered.entries.concat(span.inside);
   }
+  const { since = 0, until = 0, entries = [] } = gathered ?? {};
+  const inside = entries.filter(({ time }) => since <= time && time < until).sort((a, b) => a.seqno - b.seqno);
+  if (needs !== undefined) add(needs, inside);
   return needs;
 }
 

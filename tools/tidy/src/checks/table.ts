@@ -228,13 +228,14 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/client/auditor",
         "@sealane/client/proofs",
         "@sealane/receipt/audit",
+        "@sealane/verify",
         ...WIRE,
       ],
       npm: [],
       node: ["node:crypto", "node:timers/promises"],
       pure: false,
     },
-    { ...pure(["@sealane/kv", "@sealane/node/app"], ["zod"]), entry: "src/app.ts" },
+    { ...pure(["@sealane/kv", "@sealane/node/app", "@sealane/verify", "@sealane/wire"], ["zod"]), entry: "src/app.ts" },
   ],
   "packages/monitor": [
     {
