@@ -50,6 +50,11 @@ async function load(release: string) {
     // The file still shows the gap of a restore.
     const result = hasEmbedded(release) ? "limited" : "proven";
     expect(lines).toMatchObject([{ result, events: { count: before.events + 5, missing: 0 } }]);
+    // The ledger's index has only the last event of this row.
+    await writeFile(at("row.html"), audit.export({ table: "invoices", key: 1 }));
+    expect(await readFile(at("row.html"), "utf8")).toContain('{"format":"sealane/events/3"');
+    const row = await todayIn(at(".")).verdict("verify", "row.html", "--service-cert", "node0/service.pem");
+    expect(row.lines).toMatchObject([{ result, events: { count: hasEmbedded(release) ? 3 : 2, missing: 0 } }]);
   }
   return { checked, database, options, expectContinued };
 }

@@ -5,10 +5,10 @@ import { changesIn, historyOf, keyOf, V2 } from "../../../test/core/history-worl
 import { BUCKET_MATES, pagesOf, StampedLedger, seqnoAt, timeAt } from "../../../test/core/stamped-ledger.js";
 import { endpointQuestion } from "../features/history/endpoint-question.js";
 import { changesQuery } from "../features/history/history-query.js";
-import { around, type Moment } from "./key-history.js";
+import { around, type Moment, skipping } from "./key-history.js";
 import { KnownTrails, LANDMARKS_MAX, Landmarks, TRAILS_MAX } from "./landmarks.js";
 import { type Asking, type Past, textAnswer, trailIn } from "./past.js";
-import type { Question } from "./searches.js";
+import { Effort, type Question } from "./searches.js";
 
 const [MATE, OTHER_MATE] = BUCKET_MATES;
 const KEYS = [MATE, OTHER_MATE, "c"];
@@ -21,6 +21,18 @@ function aroundOf(key: string, moment: Moment | undefined): (past: Past) => Ques
     *begin() {
       const { change, next } = yield* around(trailIn(past, keyOf(key)), moment, true);
       return textAnswer(JSON.stringify([change?.seqno, next?.seqno]));
+    },
+  });
+}
+
+/** Asks for the entries that a page of an export would look at. */
+function stopsOf(key: string, from: number, steps: number): (past: Past) => Question {
+  return (past) => ({
+    what: "it",
+    *begin() {
+      const [skip, stops] = [skipping(trailIn(past, keyOf(key)), new Effort(steps)), []];
+      for (let at = yield* skip(from); at <= past.replica.commitSeqno; at = yield* skip(at + 1)) stops.push(at);
+      return textAnswer(JSON.stringify(stops));
     },
   });
 }
@@ -57,6 +69,9 @@ it("trails give the true changes, whatever the node remembers from earlier quest
           const from = Math.min(...places);
           const to = Math.max(...places);
           const all = ledger.changesOf(key);
+          const later = all.flatMap(([at]) => (at >= from ? at : []));
+          const stops = node.page(stopsOf(key, from, 3 * limit));
+          expect(limit < 1_000 ? stops.filter((at) => later.includes(at)) : stops).toEqual(later);
           const inside = all.filter(([at]) => at >= from && at <= to);
           const pages = pagesOf(node, key, { from: `${from}`, to: `${to}`, limit: `${limit}`, order });
           expect(pages.flat()).toEqual(order === "ascending" ? inside : inside.reverse());

@@ -58,8 +58,7 @@ function* fillForwards(trail: Trail, page: Page, effort: Effort): Search<void> {
  * For one page of an export: returns the next entry that may change the key. If the way there is
  * too long, that is the given one, so the page scans.
  */
-export function skipping(trail: Trail): (from: number) => Making<number> {
-  const effort = new Effort(APPROACH_MAX);
+export function skipping(trail: Trail, effort = new Effort(APPROACH_MAX)): (from: number) => Making<number> {
   /** The changes up to the entry `known` that the page has not passed, the newest first. */
   let changes: number[] = [];
   let known = 0;
