@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /** The command line of the benchmarks. `pnpm bench --help` explains it. */
 import { Command, InvalidArgumentError, Option } from "commander";
+import { benchAuditGrowth } from "./audit/growth.js";
 import { benchAudit } from "./audit/index.js";
 import { benchCache } from "./cache/index.js";
 import { benchCatchUp } from "./catch-up/index.js";
@@ -84,6 +85,9 @@ bench("ledger", "entries beside their cryptographic calls").action((options: Opt
 );
 bench("audit", "the audit log for PostgreSQL beside a plain trigger").action((options: Options) =>
   print(benchAudit(options.quick), options),
+);
+bench("growth", "the jobs of the audit log for PostgreSQL with 200,000 and two million events").action(
+  (options: Options) => print(benchAuditGrowth(options.quick), options),
 );
 bench("embedded", "a ledger inside one program beside SQLite")
   .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
