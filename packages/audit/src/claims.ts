@@ -2,9 +2,12 @@
  * Says how an event names a value (docs/spec/audit-log.md §5). An event has the person that its
  * trigger recorded, and its rows. The rows also show who that is by the settings of today.
  */
+
 import { DEPTH } from "@sealane/receipt/audit";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
+import { type Clues, scopeOf, textsSql } from "./search.js";
 import { fold, foldSql } from "./spellings.js";
+import { LIST, SCOPE } from "./sql/indexing.js";
 
 export const HAS_CONTENT = `case when e.digest is null then coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head} else e.event is not null end`;
 
@@ -15,6 +18,9 @@ export const TABLE_ID = `coalesce(e.table_id, case when ${IS_OLD} then table_of(
 const IS_CHANGE = `case when ${IS_OLD}
   then (json_typeof(old_rows(e)->'before') = 'object' and json_typeof(old_rows(e)->'after') = 'object') is true
   else e.before is not null and e.after is not null end`;
+
+/** The slots of a layout end before its first "]", so they never fit this pattern. */
+const NO_SLOTS = "]";
 
 /** What `factsSql` reads. */
 export interface Facts {
@@ -89,21 +95,43 @@ export function oldColumnsOf(kinds: Kinds): Record<number, string[]> {
 /** A condition that each event meets that has a claim on the value `$3`. */
 export function mayClaimSql(kinds: Kinds): string {
   const spellings = "array[$3, to_json($3::text)::text]";
-  const lacking = [...kinds.tables.values()].flatMap((table) => {
-    const column = referenceOf(table);
-    if (column === undefined) return [];
-    const lacks = column.isPlain ? `split_part(e.layout, ']', 1) !~ '[[,]${column.slot}(,|$)'` : "e.layout is not null";
-    return `when ${table.id} then ${lacks}`;
-  });
+  const lacking = Object.entries(readablePatterns(kinds)).map(
+    ([id, pattern]) => `when ${id} then split_part(e.layout, ']', 1) !~ '${pattern}'`,
+  );
   return `e.notice is null and ${HAS_CONTENT} and (${foldSql("$3")} in (${foldSql("e.persons[1]")}, ${foldSql("e.persons[2]")}) or e.who = $3 or ${cellsSql(kinds)} && ${spellings}
     or (e.is_erasable is not true and ${foldSql("$3")} in (select ${foldSql(`btrim(cell, '"')`)} from unnest(${cellsSql(kinds)}) as cell))
     or (e.is_erasable is not true and case e.table_id when 0 then false ${lacking.join(" ")} end)
     or (${IS_OLD} and strpos(coalesce(e.event, e.data), btrim(to_json($3::text)::text, '"')) > 0))`;
 }
 
+/** Each event has one of these if it meets `mayClaimSql`, and has a claim. */
+export function claimClues(kinds: Kinds): Clues {
+  const values = { sql: "array[$3::text]", scopes: [SCOPE.person, SCOPE.who, ...scopesOf(kinds)] };
+  return { values, lists: [LIST.release030], lacking: readablePatterns(kinds) };
+}
+
+/** The same for `mayLinkSql`. */
+export function linkClues(kinds: Kinds): Clues {
+  return { values: { sql: textsSql("$3"), scopes: [SCOPE.person, ...scopesOf(kinds)] }, lists: [LIST.release030] };
+}
+
+/** The columns that can name a person, as the index calls them. */
+export function scopesOf(kinds: Kinds): number[] {
+  return [...kinds.tables.values()].flatMap(({ id, columns }) => columns.map(({ slot }) => scopeOf(id, slot)));
+}
+
+/** For each table with persons, a pattern that fits the slots of the events that show theirs. */
+function readablePatterns(kinds: Kinds): Record<number, string> {
+  const patterns = [...kinds.tables.values()].flatMap((table) => {
+    const column = referenceOf(table);
+    return column === undefined ? [] : [[table.id, column.isPlain ? `[[,]${column.slot}(,|$)` : NO_SLOTS] as const];
+  });
+  return Object.fromEntries(patterns);
+}
+
 /** A condition that each event of a row meets that can link a value of the JSON array `$3`. */
 export function mayLinkSql(kinds: Kinds): string {
-  const values = "array(select json_array_elements_text($3::json))";
+  const values = textsSql("$3");
   const texts = "array(select to_json(own)::text from json_array_elements_text($3::json) as own)";
   return `e.notice is null and ${HAS_CONTENT}
     and (e.persons && ${values} or ${cellsSql(kinds)} && (${values} || ${texts}) or (${IS_OLD} and ${IS_CHANGE}))`;

@@ -132,7 +132,7 @@ async function nameOtherTables(
   const meant = target ? [target] : kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
   const unjudged = await readUnjudged(slowQuery, kinds, meant);
   const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
-  const all = await readReferences(slowQuery, kinds);
+  const all = await readReferences(log, kinds);
   await nameUnlinked(slowQuery, kinds, { meant, all }, left);
   if (target === undefined) return [];
   return [

@@ -1,4 +1,5 @@
 /** Takes the content out of the events of one person, and names all that it leaves. */
+
 import { setTimeout as delay } from "node:timers/promises";
 import { safeText } from "@sealane/wire";
 import { chooseKind, refusal } from "./choose.js";
@@ -15,6 +16,7 @@ import { findMatches, type Match } from "./matches.js";
 import { namesakesOf } from "./namesakes.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
+import { readIndexedKinds } from "./searchable.js";
 import { numberedIn } from "./stored.js";
 import { judgeFor, verdictOn } from "./verdicts.js";
 
@@ -51,7 +53,7 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   const { query } = log;
   const isQuiet = await awaitWriters(log);
   await flush(log, log.signal);
-  const [kinds, holds, last] = [await readKinds(query), await readHolds(query), await numberedIn(query)];
+  const [kinds, holds, last] = [await readIndexedKinds(log), await readHolds(query), await numberedIn(query)];
   const { matches, unreadable } = await findMatches(log, kinds, person, last);
   const target = await findTarget(log, kinds, person, matches, options);
   const judge = judgeFor(kinds, target, options);

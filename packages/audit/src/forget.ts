@@ -1,4 +1,5 @@
 /** Takes the content out of events, and lets those of a certain age expire. */
+
 import { DEPTH } from "@sealane/receipt/audit";
 import { errorCode } from "@sealane/wire";
 import { type Facts, factsSql, HAS_CONTENT, oldColumnsOf, TABLE_ID } from "./claims.js";
@@ -6,11 +7,17 @@ import { lastBefore } from "./compare.js";
 import { AuditError, misuse } from "./errors.js";
 import { type Stored, seal } from "./event.js";
 import { readCover, readHolds, type StoredHold } from "./holds.js";
-import { readKinds } from "./kinds.js";
-import { type Note, type OpenLog, signed, spansOf } from "./log.js";
+import { indexAll } from "./indexer.js";
+import { BATCH_EVENTS_MAX } from "./limits.js";
+import { groupsOf, type Note, type OpenLog, signed, spansOf } from "./log.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
+import { eventsPerVacuum } from "./room.js";
+import { search } from "./search.js";
+import { readIndexedKinds } from "./searchable.js";
 import { NEW_HOLD } from "./sql/forgetting.js";
-import { type Found, search, storedAt } from "./stored.js";
+import { LIST } from "./sql/indexing.js";
+import { type Found, numberedIn, storedAt } from "./stored.js";
+import { type Versions, versionsOf } from "./versions.js";
 
 export interface ExpireOptions extends Note, DryRun {
   readonly before: Date;
@@ -37,32 +44,25 @@ export interface ExpiryReport {
  * So the log can still be compared with the tables, and can prove them at any later date.
  */
 export async function expire(log: OpenLog, now: Date, options: ExpireOptions): Promise<Expiry> {
-  const { query, slowQuery } = log;
+  const { query } = log;
   const { before, dryRun, onReport } = options;
   if (before > now)
     throw misuse(new RangeError(`that time is in the future. The service's time is ${now.toISOString()}`));
   const last = await lastBefore(log, before);
-  const kept = new Set<number>();
-  const tables = await query<{ id: number }>(
-    "select id from tables where ended is null or ended_at >= $1::timestamptz",
-    before.toISOString(),
-  );
-  for (const { id } of tables) {
-    const sql = `select array(select versions($1::int, $2::bigint) union select * from versions($1::int, (select numbered from state)) as n
-      where n <= $2::bigint) as numbers`;
-    const [row] = await slowQuery<{ numbers: number[] }>(sql, id, last);
-    for (const number of row?.numbers ?? []) kept.add(number);
-  }
-  const [kinds, holds] = [await readKinds(query), await readHolds(query)];
+  const kept = await readKept(log, before, last);
+  const [kinds, holds] = [await readIndexedKinds(log), await readHolds(query)];
   const covers = await readCover(log, kinds, holds);
   const [expired, held, rows] = [new Tally(kinds), new Tally(kinds), new Tally(kinds)];
   const sql = {
     // Only a hold of a person reads more than the table.
     columns: `e.depth, ${holds.some(({ person }) => person !== null) ? factsSql(kinds) : `${TABLE_ID} as "tableId"`}`,
     where: `e.notice is null and ${HAS_CONTENT} and (e.at < $3::timestamptz) is not false`,
+    clues: { lists: [...Object.values(LIST), ...kinds.tables.keys()] },
   };
   const notice = { what: "expire", facts: { before: before.toISOString() }, note: options, holds };
   const values = [before.toISOString(), oldColumnsOf(kinds)];
+  const unvacuumedMax = eventsPerVacuum(await numberedIn(query));
+  let unvacuumed = 0;
   for await (const found of search<Facts & { depth: number | null }>(query, last, sql, ...values)) {
     const free: Found[] = [];
     for (const event of found) {
@@ -76,10 +76,32 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
       expired.add(event.tableId);
       free.push(event);
     }
-    if (dryRun !== true) await strip(log, free, ({ number, after }) => after !== null && kept.has(number), notice);
+    for (const group of dryRun === true ? [] : groupsOf(free, BATCH_EVENTS_MAX)) {
+      await strip(log, group, ({ number, after }) => after !== null && kept.has(number), notice);
+      unvacuumed += group.length;
+      if (unvacuumed < unvacuumedMax) continue;
+      await log.vacuum();
+      unvacuumed = 0;
+    }
   }
+  await indexAll(log);
   onReport?.({ tables: expired.counts, heldIn: held.counts, rowsKeptIn: rows.counts });
   return { expired: expired.sum, held: held.sum };
+}
+
+/** The events up to `last` that hold a row then or now. It keeps one bit for each event. */
+async function readKept(log: OpenLog, before: Date, last: number): Promise<Versions> {
+  const sql = "select id from tables where ended is null or ended_at >= $1::timestamptz";
+  const bits = new Uint8Array(Math.floor(last / 8) + 1);
+  const byteOf = (number: number) => bits[Math.floor(number / 8)] ?? 0;
+  for (const { id } of await log.query<{ id: number }>(sql, before.toISOString())) {
+    for (const end of new Set([last, await numberedIn(log.query)])) {
+      const versions = await versionsOf(log, id, end);
+      for (let number = 1; number <= last; number++)
+        if (versions.has(number)) bits[Math.floor(number / 8)] = byteOf(number) | (1 << (number % 8));
+    }
+  }
+  return { has: (number) => (byteOf(number) & (1 << (number % 8))) !== 0 };
 }
 
 interface Decision {

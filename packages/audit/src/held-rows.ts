@@ -3,18 +3,19 @@
  * setting may end a hold. So this asks neither who else refers there, nor whether a table is
  * nobody's.
  */
+
 import { TABLE_ID } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Kind, Kinds } from "./kinds.js";
 import {
   cellsSql,
+  chosenKeysSql,
   type End,
   hasOwners,
   inTablesSql,
   isAmong,
   isChild,
   isOfKind,
-  keysSql,
   leadingAway,
   lookupOf,
   personsOf,
@@ -23,6 +24,7 @@ import {
   readReferrers,
   STEPS_MAX,
 } from "./references.js";
+import { eventsSql, tableClues } from "./search.js";
 
 /** The trigger has recorded no person, and no later setting changes that. */
 const HAS_NO_OWNER = "e.is_erasable is not true";
@@ -53,7 +55,7 @@ export async function heldRows(
       if (keys.length === 0) continue;
       const read = (end: End, where = "true") =>
         slowQuery<RowEvent>(
-          `select distinct id, ${TABLE_ID} as "tableId" from ${keysSql(reference, end)} and ${where} and $1::jsonb ? key`,
+          `select distinct id, ${TABLE_ID} as "tableId" from ${chosenKeysSql(reference, end)} and ${where}`,
           lookupOf(keys),
         );
       if (hasOwners(kinds, goal, kind)) {
@@ -74,7 +76,7 @@ export async function heldRows(
       // A row that shows a person of this kind is judged by that.
       const peers = personsOf(goal).filter((column) => column.role === "person" && isOfKind(kinds, column, kind));
       const cells = peers.map(({ slot, name }) => cellsSql([{ slot, names: [name] }]));
-      const sql = `select id from events as e where ${inTablesSql(goal.tables)} and notice is null and ${HAS_NO_OWNER}
+      const sql = `select id from ${eventsSql(tableClues(goal.tables))} as e where ${inTablesSql(goal.tables)} and notice is null and ${HAS_NO_OWNER}
         and coalesce(${[...cells, "null"].join(", ")}) is null`;
       for (const { id } of await slowQuery<{ id: number }>(sql)) ids.add(id);
     } else for (const end of [goal, ...sources.filter(isChild)]) for (const { id } of end.tables) tables.add(id);

@@ -1,12 +1,15 @@
 /** Begins and ends holds. `holds.ts` says what they cover. */
-import { claimsOn, type Facts, factsSql, HAS_CONTENT, mayClaimSql, oldColumnsOf } from "./claims.js";
+
+import { claimClues, claimsOn, type Facts, factsSql, HAS_CONTENT, mayClaimSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
 import { readCover, readHolds } from "./holds.js";
-import { type Kinds, readKinds } from "./kinds.js";
+import type { Kinds } from "./kinds.js";
 import { listed, type Note, type OpenLog, signed } from "./log.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
-import { numberedIn, search } from "./stored.js";
+import { search } from "./search.js";
+import { readIndexedKinds } from "./searchable.js";
+import { numberedIn } from "./stored.js";
 import { readDecisions, undoneIn } from "./undone.js";
 
 /** A hold covers the events of a person, those of a table, or else all. */
@@ -23,7 +26,7 @@ export interface ReleaseOptions extends Note, DryRun {
 
 export async function hold(log: OpenLog, name: string, { person, kind, table, ...note }: Hold): Promise<void> {
   const { query } = log;
-  if (person !== undefined) await requirePerson(query, await readKinds(query), person, kind);
+  if (person !== undefined) await requirePerson(query, await readIndexedKinds(log), person, kind);
   const exists = (await readHolds(query)).some((each) => each.name === name);
   const action = exists && (await isUndone(log, name)) ? "hold_again" : "hold";
   await query(
@@ -41,7 +44,7 @@ export async function release(log: OpenLog, name: string, options: ReleaseOption
   const { dryRun, onReport } = options;
   const exists = (await readHolds(query)).some((each) => each.name === name);
   const isLost = !exists && (await isUndone(log, name));
-  const tables = onReport !== undefined && exists ? await keptOnlyBy(log, await readKinds(query), name) : [];
+  const tables = onReport !== undefined && exists ? await keptOnlyBy(log, await readIndexedKinds(log), name) : [];
   if (!exists && !isLost) throw new AuditError("no-hold", `there is no hold ${listed([name])}`);
   if (dryRun !== true) {
     const lost = "select announce('release', jsonb_build_object('hold', $1::text), actor => $2, more => $3)";
@@ -57,7 +60,7 @@ async function isUndone(log: OpenLog, name: string): Promise<boolean> {
 
 /** A hold with a typo would protect nothing. @throws {AuditError} `ambiguous`. */
 async function requirePerson(query: Query, kinds: Kinds, person: string, given: string | undefined) {
-  const sql = { columns: factsSql(kinds), where: mayClaimSql(kinds) };
+  const sql = { columns: factsSql(kinds), where: mayClaimSql(kinds), clues: claimClues(kinds) };
   const others = new Set<string>();
   let hasKindless = false;
   for await (const found of search<Facts>(query, await numberedIn(query), sql, person, oldColumnsOf(kinds))) {

@@ -1,16 +1,18 @@
 /** Says which events a hold covers. In doubt it covers an event, because that destroys nothing. */
+
 import { safeText } from "@sealane/wire";
-import { type Claim, claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf } from "./claims.js";
+import { type Claim, claimsOn, type Facts, factsSql, linkClues, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
 import { heldRows } from "./held-rows.js";
-import { ALL_IDS, type Ids, readUnjudged } from "./indirect.js";
+import { ALL_IDS, readUnjudged } from "./indirect.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
 import { ownerlessBeside } from "./ownerless.js";
 import { type Reference, readReferences } from "./references.js";
-import { type Found, numberedIn, search } from "./stored.js";
+import { type Ids, search } from "./search.js";
+import { type Found, numberedIn } from "./stored.js";
 import { underFormerKeys } from "./unreadable.js";
 
 /** A row of the table `holds`. */
@@ -58,7 +60,7 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
   if (reaches.size > 0) {
     const last = await numberedIn(query);
     await followKeys(log, kinds, last, [...reaches.values()]);
-    const references = await readReferences(log.slowQuery, kinds);
+    const references = await readReferences(log, kinds);
     for (const reach of reaches.values()) await followRows(log, kinds, last, references, reach);
   }
   return (hold, event) => {
@@ -106,7 +108,7 @@ async function followRows(log: OpenLog, kinds: Kinds, last: number, references: 
  */
 async function followKeys({ query, slowQuery }: OpenLog, kinds: Kinds, last: number, reaches: readonly Reach[]) {
   const linksOf = await readLinks(slowQuery, kinds);
-  const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds) };
+  const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds), clues: linkClues(kinds) };
   for (let known = 0; known < reaches.flatMap(({ keys }) => keys).length; ) {
     const all = reaches.flatMap(({ keys }) => keys.map(({ value }) => value));
     known = all.length;

@@ -1,15 +1,13 @@
 /** Finds the events that can have a person's data, although none of their columns has the value. */
+
 import { HAS_CONTENT, isOwnKey } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import type { Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
+import { actionClues, eventsSql, type Ids } from "./search.js";
 
-/** The ids of events from `first` on, and below `end`. */
-export interface Ids {
-  readonly first: number;
-  readonly end: number;
-}
+const WIDTH = "cardinality(coalesce(after, before))";
 
 export const ALL_IDS: readonly Ids[] = [{ first: 0, end: Number.MAX_SAFE_INTEGER }];
 
@@ -60,8 +58,8 @@ export async function nameIndirect(
   widened: readonly number[],
   left: Leftovers,
 ): Promise<Table[]> {
-  const add = async (why: Unjudged["why"], id: number, where: string): Promise<boolean> => {
-    const sql = `select count(*) from events as e where table_id = $1::int and notice is null and ${HAS_CONTENT} and ${where}`;
+  const add = async (why: Unjudged["why"], id: number, source: string, where: string): Promise<boolean> => {
+    const sql = `select count(*) from ${source} as e where table_id = $1::int and notice is null and ${HAS_CONTENT} and ${where}`;
     const events = (await slowQuery<{ count: number }>(sql, id))[0]?.count ?? 0;
     if (events > 0) left.add(why, id, undefined, events);
     return events > 0;
@@ -69,7 +67,7 @@ export async function nameIndirect(
   const open = new Set<number>();
   for (const { id, why, ids } of unjudged) {
     const where = ids.map(({ first, end }) => `id >= ${first} and id < ${end}`).join(" or ");
-    if ((await add(why, id, `(${where})`)) && why === "indirect") open.add(id);
+    if ((await add(why, id, eventsSql({ lists: [id], ids }), `(${where})`)) && why === "indirect") open.add(id);
   }
   for (const table of widened.flatMap((id) => kinds.tables.get(id) ?? [])) {
     const person = table.columns.find(({ role, kind }) => role === "person" && meant.includes(kind));
@@ -77,10 +75,9 @@ export async function nameIndirect(
     const homes = homesOf(kinds, person.kind);
     if (!table.reaches.some((each) => homes.has(each))) continue;
     // A row that was deleted before it got that column has never shown its person.
-    const width = (event: string): string => `cardinality(coalesce(${event}.after, ${event}.before))`;
-    const isShown = `exists (select from events as later where later.table_id = e.table_id and ${width("later")} >= ${person.slot}
-      and later.to_tag = coalesce(e.to_tag, e.from_tag))`;
-    await add("unreadable", table.id, `${width("e")} < ${person.slot} and not ${isShown}`);
+    const events = `(select *, bool_or(to_tag is not null and ${WIDTH} >= ${person.slot})
+      over (partition by coalesce(to_tag, from_tag)) as is_shown from ${eventsSql({ lists: [table.id] })} as e where table_id = $1::int)`;
+    await add("unreadable", table.id, events, `${WIDTH} < ${person.slot} and is_shown is not true`);
   }
   return [...kinds.tables.values()].filter(({ id }) => open.has(id));
 }
@@ -124,7 +121,8 @@ async function hiddenIds(slowQuery: Query, home: Table | undefined, name: string
   if (home === undefined || column?.isPlain !== true || home.omitted.includes(column.slot)) return ALL_IDS;
   return slowQuery<Ids>(
     `with notices as (
-       select id, what, notice, layout from events where table_id = $1::int and notice is not null and what in ('watch', 'alter', 'gap')
+       select id, what, notice, layout from ${eventsSql(actionClues("watch", "alter", "gap"))} as e
+       where table_id = $1::int and notice is not null and what in ('watch', 'alter', 'gap')
      ), layouts as (
        select id, layout::jsonb->'columns' @> jsonb_build_array(jsonb_build_object('slot', $2::int)) as is_shown from notices where what <> 'gap'
      )

@@ -1,8 +1,10 @@
 /** Searches the log for the events that have a claim on a value. */
-import { type Claim, claimsOn, type Facts, factsSql, mayClaimSql, oldColumnsOf } from "./claims.js";
+
+import { type Claim, claimClues, claimsOn, type Facts, factsSql, mayClaimSql, oldColumnsOf } from "./claims.js";
 import type { Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
-import { type Found, search } from "./stored.js";
+import { search } from "./search.js";
+import type { Found } from "./stored.js";
 
 export type Match = Found & Facts & { readonly at: string | null; readonly claims: readonly Claim[] };
 
@@ -18,7 +20,7 @@ export interface Unreadable {
 export async function findMatches({ query }: OpenLog, kinds: Kinds, person: string, last: number) {
   const matches: Match[] = [];
   const unreadable = new Map<number | null, Unreadable>();
-  const sql = { columns: `${factsSql(kinds)}, iso(e.at) as at`, where: mayClaimSql(kinds) };
+  const sql = { columns: `${factsSql(kinds)}, iso(e.at) as at`, where: mayClaimSql(kinds), clues: claimClues(kinds) };
   for await (const found of search<Facts & { at: string | null }>(query, last, sql, person, oldColumnsOf(kinds))) {
     for (const event of found) {
       const all = claimsOn(kinds, event, person);

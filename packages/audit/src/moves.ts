@@ -31,7 +31,8 @@ export async function otherHalves(slowQuery: Query, ids: readonly number[]): Pro
        select own.id, key, person, choosing, coalesce(own.before, own.after) as cells, case own.what
            when 'delete' then (${nearest(`own.id + 1 and own.id + ${BETWEEN_IDS_MAX}`, "asc")})
            when 'insert' then (${nearest(`own.id - ${BETWEEN_IDS_MAX} and own.id - 1`, "desc")}) end as other
-       from events as own join parted using (table_id) where own.id = any(array(select json_array_elements_text($1::json)::bigint))
+       from json_array_elements_text($1::json) as given,
+         lateral (select * from events where id = given::bigint limit 1) as own join parted using (table_id)
      )
      select pairs.id as "ownId", e.id, encode(coalesce(e.from_tag, e.to_tag), 'hex') as tag
      from pairs, lateral (select * from events where id = other limit 1) as e,

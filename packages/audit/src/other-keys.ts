@@ -2,9 +2,11 @@
  * Finds the other keys that a person has, or may have (docs/spec/audit-log.md §5). Nothing is
  * destroyed because of what this finds: a hold covers those keys, and `erase` names them.
  */
+
 import { cellsIn, type Facts, factsSql, HAS_CONTENT, isOwnKey, oldColumnsOf, ownersIn, replacedIn } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
+import { actionClues, eventsSql } from "./search.js";
 import type { Found } from "./stored.js";
 
 /** A person who may have more keys than this may have any. */
@@ -90,14 +92,15 @@ async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promi
   const columns = kinds.tables.get(event.tableId ?? 0)?.columns.filter(({ role }) => role !== "other") ?? [];
   const root = columns.findLast((column) => column.root?.table === column.table);
   if (event.what !== "found" || event.isChange || root === undefined) return [];
-  const settled = "from events where table_id = $2::int and what = 'settled' and notice is not null";
   const others = await query<Facts>(
-    `with compared as (
+    `with settled as (
+       select id from ${eventsSql(actionClues("settled"))} as e where table_id = $2::int and what = 'settled' and notice is not null
+     ), compared as (
        select id, sign(copies) as side, case when ${HAS_CONTENT} then array(
          select one from unnest(coalesce(after, before)) with ordinality as own (one, n) where not $3::jsonb @> to_jsonb(n)) end as rest
        from events as e where table_id = $2::int and what = 'found' and copies <> 0
-         and id between coalesce((select max(id) ${settled} and id < $1::bigint), 0)
-           and coalesce((select min(id) ${settled} and id > $1::bigint), (select max(id) from events))
+         and id between coalesce((select max(id) from settled where id < $1::bigint), 0)
+           and coalesce((select min(id) from settled where id > $1::bigint), (select max(id) from events))
      ), opposite as (
        select id, other.rest, other.rest = own.rest as is_same from compared as other, (select side, rest from compared where id = $1::bigint) as own
        where other.side <> own.side and other.rest is not null
@@ -107,7 +110,7 @@ async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promi
        select id from opposite where not exists (select from opposite where is_same) and (select sum(side) from compared) = 0
          and not exists (select from compared where rest = opposite.rest and side = (select side from compared where id = $1::bigint))
        limit ${KEYS_MAX + 1}
-     ) as chosen join events as e using (id)`,
+     ) as chosen, lateral (select * from events where id = chosen.id limit 1) as e`,
     event.id,
     event.tableId,
     columns.map(({ slot }) => slot),

@@ -2,11 +2,13 @@
  * Finds the events of a row from a time in which its person was null (docs/spec/audit-log.md §5).
  * They may be the data of the person who had the row directly before or after that time.
  */
+
 import { type Facts, factsSql, oldColumnsOf, ownersIn } from "./claims.js";
 import type { Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { type Half, otherHalves } from "./moves.js";
-import { type Found, search } from "./stored.js";
+import { search, textsSql } from "./search.js";
+import type { Found } from "./stored.js";
 
 type Event = Found & Facts;
 /** The triggers of a row can run in another order than its changes. It is then overtaken. */
@@ -47,6 +49,7 @@ export async function ownerlessBeside<Own extends Event>(
     columns: `${factsSql(kinds)}, iso(e.at) as at, e.rank is not distinct from -1 as "isOvertaken"`,
     where: `e.notice is null
       and array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] && array(select json_array_elements_text($3::json))`,
+    clues: { tags: textsSql("$3") },
   };
   const rows = new Map<string, RowEvent[]>();
   // A row gets another tag when its key changes, so each round can lead to more tags.

@@ -3,11 +3,16 @@
  * events (docs/spec/audit-log.md §5). Events outlast a dropped key, column or table, so the
  * settings remember each key (`references` in sql/persons.ts).
  */
+
 import { isOwnKey, TABLE_ID } from "./claims.js";
 import { literal, type Query } from "./database.js";
+import { indexAll } from "./indexer.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
+import type { OpenLog } from "./log.js";
+import { actionClues, eventsSql, scopeOf, someEventsSql, tableClues } from "./search.js";
+import { LIST } from "./sql/indexing.js";
 
-/** Each step along foreign keys reads the log again, and a chain of rows can have any length. */
+/** Each step along foreign keys searches the log again, and a chain of rows can have any length. */
 export const STEPS_MAX = 8;
 
 interface KeyColumn {
@@ -44,8 +49,9 @@ interface StoredEnd {
   readonly isLoose: boolean;
 }
 
-/** It asks the catalog too, in case no relay has seen a new key yet. */
-export async function readReferences(slowQuery: Query, kinds: Kinds): Promise<Reference[]> {
+/** It asks the catalog too, in case no relay has seen a new key yet, and indexes each key. */
+export async function readReferences(log: OpenLog, kinds: Kinds): Promise<Reference[]> {
+  const { slowQuery } = log;
   const stored = await slowQuery<{ from: StoredEnd; to: StoredEnd }>(
     `select own->'from' as "from", own->'to' as "to" from (
        select jsonb_array_elements(settings->'references') from tables union
@@ -55,7 +61,7 @@ export async function readReferences(slowQuery: Query, kinds: Kinds): Promise<Re
   if (stored.length === 0) return [];
   const omitted = await slowQuery<{ id: number; name: string }>(
     `select distinct table_id as id, jsonb_array_elements_text(layout::jsonb->'omitted') as name
-     from events where notice is not null and what in ('watch', 'alter')`,
+     from ${eventsSql(actionClues("watch", "alter"))} as e where notice is not null and what in ('watch', 'alter')`,
   );
   const familyOf = ({ id }: { id: number }) => kinds.tables.get(id)?.family;
   const nameOf = (end: StoredEnd): string => `${familyOf(end)} ${end.slots}`;
@@ -70,11 +76,16 @@ export async function readReferences(slowQuery: Query, kinds: Kinds): Promise<Re
       ),
     };
   };
-  return grouped(stored, ({ to }) => nameOf(to)).map((keys) => ({
+  const references = grouped(stored, ({ to }) => nameOf(to)).map((keys) => ({
     goal: endOf(keys.map(({ to }) => to)),
     sources: grouped(keys, ({ from }) => nameOf(from)).map((own) => endOf(own.map(({ from }) => from))),
     isLoose: keys.some(({ from, to }) => from.isLoose || to.isLoose),
   }));
+  await indexAll(
+    log,
+    references.flatMap(({ goal, sources }) => [goal, ...sources].flatMap(scopesOf)),
+  );
+  return references;
 }
 
 function grouped<Item>(items: readonly Item[], nameOf: (item: Item) => string): Item[][] {
@@ -139,13 +150,14 @@ export async function readReferrers(
   reference: Reference,
   events: readonly RowEvent[],
 ): Promise<Map<string, number>> {
+  const given = `(select e.* from json_array_elements_text($1::json) as own,
+    lateral (select * from events where id = own::bigint limit 1) as e)`;
   const referrers = new Map<string, number>();
   for (const source of reference.sources) {
     const ids = events.flatMap(({ id, tableId }) => (source.tables.some((each) => each.id === tableId) ? id : []));
     if (ids.length === 0) continue;
     const rows = await slowQuery<{ key: string; id: number }>(
-      `select key, max(id) as id from ${keysSql(reference, source)}
-         and id = any(array(select json_array_elements_text($1::json)::bigint)) and key is not null group by 1`,
+      `select key, max(id) as id from ${keysSql(reference, source, given)} and key is not null group by 1`,
       ids,
     );
     for (const { key, id } of rows) referrers.set(key, Math.max(id, referrers.get(key) ?? 0));
@@ -157,12 +169,38 @@ export async function readReferrers(
  * What follows `from`, up to a first condition. It has each event `e` of this end twice: with the
  * key after the change and `n` = 1, and with the key before it. `key` is the same at both ends, and
  * `spelling` is as the row has it.
+ * @param events - Default: all of these tables.
  */
-export function keysSql({ isLoose }: Reference, { tables, columns }: End): string {
+export function keysSql(
+  { isLoose }: Reference,
+  { tables, columns }: End,
+  events = eventsSql(tableClues(tables)),
+): string {
   const zeros = `'[.]0*(?=,|$)|([.][0-9]*[1-9])0+(?=,|$)', ${literal("\\1")}, 'g'`;
-  return `events as e, unnest(array[${cellsSql(columns)}]) with ordinality as keys (spelling, n),
+  return `${events} as e, unnest(array[${cellsSql(columns)}]) with ordinality as keys (spelling, n),
     lateral (select ${isLoose ? `regexp_replace(lower(spelling), ${zeros})` : "spelling"}) as folded (key)
     where ${inTablesSql(tables)}`;
+}
+
+/** Like `keysSql`, for the keys in `$1`. That is a result of `lookupOf`. */
+export function chosenKeysSql(reference: Reference, end: End): string {
+  const values = { sql: "array(select jsonb_object_keys($1::jsonb))", scopes: scopesOf(end) };
+  return `${keysSql(reference, end, eventsSql({ values, lists: [LIST.release030] }))} and $1::jsonb ? key`;
+}
+
+/**
+ * Selects keys of `$1` that an event of this end has, if it meets a condition. It stops at the first
+ * such event, because millions can refer to one row. It may miss a key.
+ */
+export function provenKeysSql(reference: Reference, end: End, where = "true"): string {
+  const events = someEventsSql({ sql: "array[wanted]", scopes: scopesOf(end) });
+  return `select wanted as key from jsonb_object_keys($1::jsonb) as wanted,
+    lateral (select from ${keysSql(reference, end, events)} and key = wanted and ${where} limit 1) as proof`;
+}
+
+/** The index finds a key by its last column. */
+function scopesOf({ tables, columns }: End): number[] {
+  return tables.flatMap(({ id }) => columns.slice(-1).map(({ slot }) => scopeOf(id, slot)));
 }
 
 /** The text of these columns after the event `e`, and that before it. It is null if a part is. */

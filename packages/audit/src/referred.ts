@@ -3,25 +3,28 @@
  * (docs/spec/audit-log.md §5). The catalog cannot tell an address from a country, so `erase` takes
  * none of them.
  */
+
 import { TABLE_ID } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import type { Leftovers } from "./left.js";
 import {
   cellsSql,
+  chosenKeysSql,
   hasOwners,
   inTablesSql,
   isOfKind,
-  keysSql,
   lookupOf,
   mayBePersonal,
   personsOf,
+  provenKeysSql,
   type Reference,
   type RowEvent,
   readReferrers,
   STEPS_MAX,
   standsForRow,
 } from "./references.js";
+import { actionClues, eventsSql } from "./search.js";
 
 /** The events that count as the person's so far. */
 interface Walk {
@@ -90,24 +93,28 @@ async function readOthers(walk: Walk, reference: Reference, keys: readonly strin
   const { slowQuery, reached } = walk;
   const others = new Map<string, { isShared: boolean; tables: string[] }>();
   const passed = new Set([...reached.values()].flatMap(({ id, lead, tableId }) => (id === lead ? [] : tableId)));
-  for (const source of reference.sources) {
-    for (const table of source.tables) {
+  const ends = reference.sources.flatMap((source) =>
+    source.tables.map((table) => {
       const person = personIn(walk, table);
-      const isShared = person
+      const shares = person
         ? `coalesce(e.persons[1], e.persons[2], ${columnSql(person)}) is not null`
         : passed.has(table.id);
-      const rows = await slowQuery<{ key: string; isShared: boolean }>(
-        `select key, bool_or(${isShared}) as "isShared" from ${keysSql(reference, { ...source, tables: [table] })}
-           and $1::jsonb ? key and not $2::jsonb ? id::text group by 1`,
-        lookupOf(keys),
-        lookupOf(reached.keys()),
-      );
-      for (const { key, isShared } of rows) {
-        const known = others.get(key);
-        const tables = [...new Set([...(known?.tables ?? []), table.table])];
-        others.set(key, { isShared: isShared || known?.isShared === true, tables });
-      }
-    }
+      return { table, end: { ...source, tables: [table] }, shares };
+    }),
+  );
+  const isOther = "not $2::jsonb ? id::text";
+  const read = async <Row>(sql: string): Promise<readonly Row[]> => {
+    const open = keys.filter((key) => others.get(key)?.isShared !== true);
+    return open.length === 0 ? [] : slowQuery<Row>(sql, lookupOf(open), lookupOf(reached.keys()));
+  };
+  // One event shows that a row is shared, and then the others do not matter.
+  for (const { end, shares } of ends.filter(({ shares }) => shares !== false))
+    for (const { key } of await read<{ key: string }>(provenKeysSql(reference, end, `${isOther} and ${shares}`)))
+      others.set(key, { isShared: true, tables: [] });
+  for (const { table, end, shares } of ends) {
+    const sql = `select key, bool_or(${shares}) as "isShared" from ${chosenKeysSql(reference, end)} and ${isOther} group by 1`;
+    for (const { key, isShared } of await read<{ key: string; isShared: boolean }>(sql))
+      others.set(key, { isShared, tables: [...new Set([...(others.get(key)?.tables ?? []), table.table])] });
   }
   return others;
 }
@@ -121,13 +128,14 @@ async function readRows(walk: Walk, reference: Reference, keys: readonly string[
   const isFresh = `not $2::jsonb ? id::text and ${owner ? `coalesce(${columnSql(owner)}) is null` : "true"}`;
   const persons = ["e.persons[1]", "e.persons[2]", ...personsOf(goal).map(columnSql)];
   const isFree = hasOwners(kinds, goal, kind) ? `bool_and(coalesce(${persons.join(", ")}) is null)` : "true";
+  const truncates = eventsSql(actionClues("truncate"));
   const watched = goal.tables.filter(({ isWatched }) => isWatched);
   const rows = await slowQuery<ReferredRow & { value: string | null }>(
     `select key, min(spelling) as name, min(${column ? `(array[${columnSql(column)}])[n]` : "null"}) as value,
        jsonb_agg(distinct jsonb_build_object('id', id, 'tableId', ${TABLE_ID})) filter (where ${isFresh}) as events,
        (bool_or(n = 2 or copies < 0) or count(distinct md5(after::text)) > 1 or not bool_or(${inTablesSql(watched)})
-         or min(id) < (select max(id) from events as e where what = 'truncate' and ${inTablesSql(goal.tables)})) is true as "hasPast"
-     from ${keysSql(reference, goal)} and $1::jsonb ? key group by 1 having bool_or(${isFresh}) and ${isFree} order by 1`,
+         or min(id) < (select max(id) from ${truncates} as e where what = 'truncate' and ${inTablesSql(goal.tables)})) is true as "hasPast"
+     from ${chosenKeysSql(reference, goal)} group by 1 having bool_or(${isFresh}) and ${isFree} order by 1`,
     lookupOf(keys),
     lookupOf(reached.keys()),
   );

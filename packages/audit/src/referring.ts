@@ -2,13 +2,24 @@
  * Follows a person's rows to the events of the tables that refer to them. One event of each such
  * row is a _lead_. An erasure keeps it, because nothing else leads the next call to those events.
  */
-import { type Claim, cellsIn, claimsOn, type Facts, factsSql, mayLinkSql, oldColumnsOf, ownersIn } from "./claims.js";
+
+import {
+  type Claim,
+  cellsIn,
+  claimsOn,
+  type Facts,
+  factsSql,
+  linkClues,
+  mayLinkSql,
+  oldColumnsOf,
+  ownersIn,
+} from "./claims.js";
 import type { Query } from "./database.js";
 import { indirectKeys, type Unjudged } from "./indirect.js";
 import type { Kind, Kinds, Table } from "./kinds.js";
 import type { Leftovers } from "./left.js";
 import { type Key, keysOfRow } from "./other-keys.js";
-import { search } from "./stored.js";
+import { search } from "./search.js";
 
 interface Erased<Own> {
   readonly person: string;
@@ -83,7 +94,11 @@ async function nameOtherKinds<Own extends Facts>(
   };
   const values = new Set([person, ...[...chosen.values()].flatMap(({ otherValue }) => otherValue ?? [])]);
   const homes = new Set(all.map(({ lead }) => lead.tableId));
-  const sql = { columns: factsSql(kinds), where: `e.table_id in (${[...tables, ...homes]}) and ${mayLinkSql(kinds)}` };
+  const sql = {
+    columns: factsSql(kinds),
+    where: `e.table_id in (${[...tables, ...homes]}) and ${mayLinkSql(kinds)}`,
+    clues: linkClues(kinds),
+  };
   const wanted = all.map(({ value }) => value);
   for await (const found of search<Facts>(query, last, sql, wanted, oldColumnsOf(kinds))) {
     for (const event of found) {

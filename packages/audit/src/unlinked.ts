@@ -1,18 +1,26 @@
 /** Finds the rows that may be a person's address, although no event refers to them. */
+
 import type { Query } from "./database.js";
 import type { Kind, Kinds, Table } from "./kinds.js";
 import type { Leftovers } from "./left.js";
 import {
   cellsSql,
+  chosenKeysSql,
   type End,
   hasOwners,
   inTablesSql,
   isAmong,
   isChild,
   keysSql,
+  lookupOf,
   mayBePersonal,
+  provenKeysSql,
   type Reference,
 } from "./references.js";
+import { eventsSql, tableClues } from "./search.js";
+
+/** For more keys than this, it costs less to read the referring tables than to ask the index. */
+const LOOKUP_KEYS_MAX = 2_000;
 
 export async function nameUnlinked(
   slowQuery: Query,
@@ -43,10 +51,12 @@ export async function nameUnlinked(
   for (const table of kinds.tables.values()) {
     const isHidden = goals.get(table);
     if (isHidden === undefined) continue;
-    // A table can have several keys, and any of them links a row.
-    const byKey = all.flatMap((each) => (each.goal.tables.at(-1) === table ? unlinkedSql(each, isHidden) : []));
-    const ids = byKey.length > 0 ? byKey.join(" intersect ") : changedSql(table);
-    const events = (await slowQuery<{ count: number }>(`select count(*) from (${ids}) as own`))[0]?.count ?? 0;
+    const events = await countUnlinked(
+      slowQuery,
+      table,
+      all.filter(({ goal }) => goal.tables.at(-1) === table),
+      isHidden,
+    );
     if (events > 0) left.add(isHidden ? "hidden-key" : "unlinked", table.id, undefined, events);
   }
 }
@@ -71,22 +81,64 @@ async function behindUnseenLinks(query: Query, kinds: Kinds, kind: Kind, own: re
   return withoutOwners(kinds, references, kind).flatMap(({ goal }) => goal.tables);
 }
 
-/** A row that has never changed is still in its table, so it counts only under a hidden key. */
-function unlinkedSql(reference: Reference, isHidden: boolean): string {
-  const { goal, sources } = reference;
-  const lacksKey = `coalesce(e.after, e.before) is not null and coalesce(${cellsSql(goal.columns)}) is null`;
-  const rows = `select key, id, n from ${keysSql(reference, goal)} and e.notice is null
-    and (key is not null or ${goal.wasOmitted ? lacksKey : "false"})`;
-  const isLink = (source: End): boolean => !isChild(source) && source.tables.at(-1)?.isNobodys !== true;
-  const links = sources
-    .filter(isLink)
-    .map((source) => `select key, null, null from ${keysSql(reference, source)} and key is not null`);
+/** A table can have several keys, and any of them links a row. */
+async function countUnlinked(query: Query, table: Table, references: readonly Reference[], isHidden: boolean) {
+  const count = async (ids: string, ...values: unknown[]) =>
+    (await query<{ count: number }>(`select count(*) from (${ids}) as own`, ...values))[0]?.count ?? 0;
+  if (references.length === 0) return count(changedSql(table));
+  const doubts: (string | null)[] = [];
+  for (const reference of references) {
+    const keys = await keysInDoubt(query, reference, isHidden);
+    if (keys === undefined)
+      return count(references.map((each) => unlinkedSql(each, isHidden, false)).join(" intersect "));
+    if (keys.length === 0) return 0;
+    doubts.push(...keys);
+  }
+  const ids = references.map((each) => unlinkedSql(each, isHidden, true)).join(" intersect ");
+  return count(ids, lookupOf(doubts.filter((key) => key !== null)));
+}
+
+/** @returns The keys for which the index shows no link at once, or undefined if there are many. */
+async function keysInDoubt(query: Query, reference: Reference, isHidden: boolean) {
+  const changed = await query<{ key: string | null }>(
+    `select distinct key from (${rowsSql(reference)}) as own where ${isHidden} or n = 2 limit ${LOOKUP_KEYS_MAX + 1}`,
+  );
+  if (changed.length > LOOKUP_KEYS_MAX) return undefined;
+  const keys = new Set(changed.map(({ key }) => key));
+  for (const source of keys.size === 0 ? [] : linksOf(reference)) {
+    const open = lookupOf([...keys].filter((key) => key !== null));
+    for (const { key } of await query<{ key: string }>(provenKeysSql(reference, source), open)) keys.delete(key);
+  }
+  return [...keys];
+}
+
+/**
+ * A row that has never changed is still in its table, so it counts only under a hidden key.
+ * @param isChosen - Whether only the keys in `$1` can lack a link.
+ */
+function unlinkedSql(reference: Reference, isHidden: boolean, isChosen: boolean): string {
+  const rows = `${rowsSql(reference)} and ${isChosen ? "($1::jsonb ? key) is not false" : "true"}`;
+  const links = linksOf(reference).map(
+    (source) =>
+      `select key, null, null from ${(isChosen ? chosenKeysSql : keysSql)(reference, source)} and key is not null`,
+  );
   return `(select distinct unnest(array_agg(id)) from (${[rows, ...links].join(" union all ")}) as found
     group by key having bool_and(id is not null) and (${isHidden} or bool_or(n = 2)))`;
 }
 
+function rowsSql(reference: Reference): string {
+  const { goal } = reference;
+  const lacksKey = `coalesce(e.after, e.before) is not null and coalesce(${cellsSql(goal.columns)}) is null`;
+  return `select key, id, n from ${keysSql(reference, goal)} and e.notice is null
+    and (key is not null or ${goal.wasOmitted ? lacksKey : "false"})`;
+}
+
+function linksOf({ sources }: Reference): End[] {
+  return sources.filter((source) => !isChild(source) && source.tables.at(-1)?.isNobodys !== true);
+}
+
 /** No table of the log refers to this one, so only the tags join the events of a row. */
 function changedSql(table: Table): string {
-  return `select unnest(array_agg(id)) from events as e where ${inTablesSql([table])} and coalesce(after, before) is not null
+  return `select unnest(array_agg(id)) from ${eventsSql(tableClues([table]))} as e where ${inTablesSql([table])} and coalesce(after, before) is not null
     group by coalesce(from_tag, to_tag) having bool_or(before is not null)`;
 }

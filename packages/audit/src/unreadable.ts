@@ -1,9 +1,11 @@
 /** Finds the events of a person's rows from before their table had its `person` column. */
-import { cellsIn, claimsOn, type Facts, factsSql, HAS_CONTENT, mayLinkSql, oldColumnsOf } from "./claims.js";
+
+import { cellsIn, claimsOn, type Facts, factsSql, HAS_CONTENT, linkClues, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Kind, Kinds } from "./kinds.js";
 import type { Leftovers } from "./left.js";
-import { type Found, search } from "./stored.js";
+import { search, textsSql } from "./search.js";
+import type { Found } from "./stored.js";
 
 /**
  * Names those events.
@@ -20,7 +22,7 @@ export async function nameUnreadable<Own extends Facts>(
   const tags = new Set(own.flatMap((event) => event.tags));
   const where = `${HAS_CONTENT} and e.is_erasable is not true
     and array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] && array(select json_array_elements_text($3::json))`;
-  const sql = { columns: factsSql(kinds), where };
+  const sql = { columns: factsSql(kinds), where, clues: { tags: textsSql("$3") } };
   // A row gets another tag when its key changes.
   for (let known = 0; known < tags.size; ) {
     known = tags.size;
@@ -69,7 +71,11 @@ export async function underFormerKeys<Own extends Found & Facts>(
   const lacks = [...slots].map(
     ([id, slot]) => `(e.table_id = ${id} and cardinality(coalesce(e.after, e.before)) < ${slot})`,
   );
-  const sql = { columns: factsSql(kinds), where: `e.is_erasable and (${lacks.join(" or ")}) and ${mayLinkSql(kinds)}` };
+  const sql = {
+    columns: factsSql(kinds),
+    where: `e.is_erasable and (${lacks.join(" or ")}) and ${mayLinkSql(kinds)}`,
+    clues: linkClues(kinds),
+  };
   const earlier: [Found & Facts, Own][] = [];
   for await (const found of search<Facts>(query, last, sql, [...leads.keys()], oldColumnsOf(kinds))) {
     for (const event of found.filter(({ id }) => !ids.has(id))) {

@@ -2,9 +2,11 @@
  * The property test of `erase`, `expire`, holds and restores. Its oracle reads the marks of
  * `drawn-schemas.ts` in the events before and after each call.
  */
+
 import { expect } from "vitest";
 import { isProven, lives, markOf, PEOPLES, schemaOf } from "./drawn-schemas.js";
 import { testLives } from "./lives.js";
+import { expectExactIndex } from "./terms.js";
 
 export function testDrawnLives(server, count: number): void {
   testLives("drawn lives from %i on", lives, count, (drawn) => new Life(server, drawn));
@@ -220,6 +222,7 @@ class Life {
   async changes(work) {
     const before = await this.events();
     const result = await work();
+    await expectExactIndex(this.database);
     const after = await this.events();
     const now = new Map(after.map((event) => [event.key, event]));
     const removed = before

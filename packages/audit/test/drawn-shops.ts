@@ -4,10 +4,12 @@
  * orders have the same ids. Each row has a text such as `<user 2>`, which says whose it really is.
  * A home can be shared, so its text is `<home 101>`, and the test remembers who has lived there.
  */
+
 import fc from "fast-check";
 import { expect } from "vitest";
 import { KEEPABLE } from "../src/left.js";
 import { some, step, testLives } from "./lives.js";
+import { expectExactIndex } from "./terms.js";
 
 const USERS = [1, 2, 3];
 /** The packer of all items. Nobody erases this user. */
@@ -267,6 +269,7 @@ class Shop {
   async removedBy(work) {
     const before = await this.events();
     await work();
+    await expectExactIndex(this.database);
     const now = new Map((await this.events()).map(({ id, whole }) => [id, whole]));
     const removed = before.filter(({ id, whole }) => now.get(id) !== whole);
     const held = [...this.held].flatMap((id) => this.marksOf(id));

@@ -1,6 +1,7 @@
 /**
  * Erasure, expiry, holds and acknowledgements. Only the owner of the log has the rights for them.
  */
+import { BY_INDEX } from "./settings.js";
 
 /** The SQLSTATE with which a database says that it has a hold that its caller has not seen. */
 export const NEW_HOLD = "SL002";
@@ -26,15 +27,30 @@ export const FORGETTING = String.raw`
       else table_name is null or table_name = e.table_name or table_name in (select unnest(names) from tables where id = table_of(e)) end
   $$;
 
+  -- A condition that each row of the person $1 meets, and that an index of the application can serve.
+  create function sealane_audit.typed_sql(s jsonb, given text) returns text language plpgsql as $$
+  declare
+    own record;
+  begin
+    select name, format_type(builtin(type), -1) as base into own from columns_in(s) join pg_type on oid = type
+    where person and typcategory <> 'A' and builtin(type) = any('{int2,int4,int8,numeric,uuid,bpchar}'::regtype[]);
+    if not found then return 'true'; end if;
+    execute format('select $1::%s', own.base) using given;
+    return format('r.%I = $1::%s', own.name, own.base);
+  exception when data_exception then return 'false'; -- No value of that type has this text.
+  end $$;
+
   -- The tables that still have a row of this person.
-  create function sealane_audit.tables_with(given text, given_kind text) returns setof text language plpgsql as $$
+  create function sealane_audit.tables_with(given text, given_kind text) returns setof text
+  language plpgsql set enable_seqscan = off as $$
   declare
     s jsonb; rel regclass; has_row boolean;
   begin
     for rel, s in select relation_of(t), settings from tables as t
       where ended is null and settings->>'kind' = coalesce(given_kind, settings->>'kind') and relation_of(t) is not null
     loop
-      execute format('select exists (select from %s as r where %s = $1)', rel, person_sql(resolve(rel, s), 'r')) into has_row using given;
+      s := resolve(rel, s);
+      execute format('select exists (select from %s as r where %s = $1 and %s)', rel, person_sql(s, 'r'), typed_sql(s, given)) into has_row using given;
       if has_row then return next rel::text; end if;
     end loop;
   end $$;
@@ -48,7 +64,9 @@ export const FORGETTING = String.raw`
 
   -- Takes the inner layers off events. The seed is the digest of what goes, so the rest stays proven.
   create function sealane_audit.strip(stripped json, action text, facts jsonb, actor text, more text) returns void
-  language plpgsql as $$
+  language plpgsql ${BY_INDEX} set enable_hashjoin = off set enable_mergejoin = off as $$
+  declare
+    terms bigint[] := begin_unindexing(stripped);
   begin
     update events as e set salt = decode(given.seed, 'hex'), depth = given.depth,
       event = null, who = null, login = null, role = null, tx = null, before = null, data = null,
@@ -57,6 +75,7 @@ export const FORGETTING = String.raw`
       bytes = case given.depth when 4 then bytes end
     from json_to_recordset(stripped) as given (id bigint, seed text, depth int)
     where e.id = given.id and coalesce(e.depth, 5) > given.depth;
+    perform end_unindexing(stripped, terms);
     if action is not null then perform announce(action, facts, actor => actor, more => more); end if;
   end $$;
 

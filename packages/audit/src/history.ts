@@ -1,0 +1,75 @@
+/** Finds the events of one row. */
+import { eventText } from "@sealane/receipt/audit";
+import { isWhole, type Stored, seal } from "./event.js";
+import { hasIndex } from "./indexer.js";
+import type { OpenLog } from "./log.js";
+import { actionClues, search } from "./search.js";
+import { storedAt } from "./stored.js";
+import { type Key, type Subject, tagOf } from "./subject.js";
+
+/** Without the index, one statement looks at this many ids. */
+const SEARCH_IDS_MAX = 200_000;
+
+export interface HistoryEvent {
+  /** JSON, as an auditor's file has it. Without content it has only its time, action and table. */
+  readonly text: string;
+  readonly hasContent: boolean;
+}
+
+/** It also has the events that still wait for the ledger, and each `truncate` of the table. */
+export async function* historyOf(log: OpenLog, subject: Subject, key: Key): AsyncGenerator<HistoryEvent, void> {
+  let transaction: Stored[] = [];
+  for await (const ids of idsOf(log, subject, await tagOf(log.query, subject, key))) {
+    for await (const events of storedAt(
+      log.query,
+      ids.map((id) => ({ id, number: id })),
+    )) {
+      for (const event of events) {
+        if (event.tx === null || event.tx !== transaction[0]?.tx) yield* transaction.splice(0).map(shown);
+        transaction = inOrder(transaction, event);
+      }
+    }
+  }
+  yield* transaction.map(shown);
+}
+
+/** The ids ascend. The index finds those below the first event that has no number yet. */
+async function* idsOf({ query, signal }: OpenLog, subject: Subject, tag: string): AsyncGenerator<readonly number[]> {
+  const where = `notice is null and table_id = any(array(select id from tables where id = ${subject.id} or settings->>'table' = $4))
+    and (decode($3, 'base64') in (from_tag, to_tag) or (what = 'truncate' and copies = 0))`;
+  const bounds = `select numbered, coalesce((select waiting(1)), high + 1) as "firstWaiting" from state`;
+  const [{ numbered = 0, firstWaiting = 0 } = {}] = (await hasIndex(query))
+    ? await query<{ numbered: number; firstWaiting: number }>(bounds)
+    : [];
+  const clues = { ...actionClues("truncate"), tags: "array[encode(decode($3, 'base64'), 'hex')]" };
+  const ids: number[] = [];
+  for await (const found of search(query, numbered, { where, clues }, tag, subject.table)) {
+    signal.throwIfAborted();
+    for (const { id } of found) if (id < firstWaiting) ids.push(id);
+  }
+  yield ids.sort((a, b) => a - b);
+  for (let first: number | null = firstWaiting; first !== null; ) {
+    signal.throwIfAborted();
+    const [step]: readonly { ids: number[]; next: number | null }[] = await query(
+      `select (select min(id) from events where id >= $2::bigint) as next,
+         array(select id from events where id >= $1::bigint and id < $2::bigint and ${where} order by id) as ids`,
+      first,
+      first + SEARCH_IDS_MAX,
+      tag,
+      subject.table,
+    );
+    yield step?.ids ?? [];
+    first = step?.next ?? null;
+  }
+}
+
+/** An event that was overtaken belongs before the one that has changed its row. */
+function inOrder(earlier: Stored[], event: Stored): Stored[] {
+  const next = event.rank === "-1" ? earlier.findIndex(({ before }) => `${before}` === `${event.after}`) : -1;
+  earlier.splice(next < 0 ? earlier.length : next, 0, event);
+  return earlier;
+}
+
+function shown(event: Stored): HistoryEvent {
+  return { text: eventText(seal(event)?.layers ?? []), hasContent: isWhole(event) };
+}
