@@ -10,7 +10,9 @@ import { type EraseOptions, erase, tablesWith } from "./erase.js";
 import { AuditError, misuse } from "./errors.js";
 import { type ExportOptions, exportFile, requireExportOptions } from "./export.js";
 import { type ExpireOptions, type Expiry, expire } from "./forget.js";
+import { type HistoryEvent, historyOf } from "./history.js";
 import { type Hold, hold, type ReleaseOptions, release } from "./holding.js";
+import { indexBacklog } from "./indexer.js";
 import { KEEPABLE } from "./left.js";
 import { ROW_BYTES_MAX } from "./limits.js";
 import { explainRefusal, type Log, type Note, type OpenLog } from "./log.js";
@@ -18,8 +20,9 @@ import type { AuditOptions, EmbeddedAuditOptions } from "./options.js";
 import { flush, repeat } from "./relay.js";
 import { type DryRun, isDryRun } from "./removal.js";
 import type { Restored } from "./restore.js";
+import { vacuum } from "./room.js";
 import { isMigrated, type Status, statusOf } from "./status.js";
-import { findTable, type HistoryEvent, historyOf, type Key, type Subject } from "./subject.js";
+import { findTable, type Key, type Subject } from "./subject.js";
 import { requireDecided } from "./undone.js";
 import { mend, settle } from "./upkeep.js";
 
@@ -72,6 +75,7 @@ export class Audit {
         .then(() => settle(this.#log, 0));
     this.#relaying = Promise.all([
       repeat(() => flush(log, signal), RELAY_EVERY_MS, signal, onError),
+      repeat(() => indexBacklog(this.#log), UPKEEP_EVERY_MS, signal, onError),
       repeat(upkeep, UPKEEP_EVERY_MS, signal, onError),
     ]);
   }
@@ -280,8 +284,15 @@ export class Audit {
 
 export function openLog(log: Log, options: OpenOptions, signal: AbortSignal): OpenLog {
   const { database, serviceCertificate, databaseTimeoutMs = TIMEOUT_MS_DEFAULT } = options;
-  const slowQuery = queryAlone(database, Math.min(SLOW_FACTOR * databaseTimeoutMs, TIMER_MS_MAX));
-  return { ...log, slowQuery, proofs: new Proofs(log.ledger, { serviceCertificate }), signal };
+  const slowMs = Math.min(SLOW_FACTOR * databaseTimeoutMs, TIMER_MS_MAX);
+  const slowQuery = queryAlone(database, slowMs);
+  return {
+    ...log,
+    slowQuery,
+    proofs: new Proofs(log.ledger, { serviceCertificate }),
+    signal,
+    vacuum: () => vacuum(database, slowMs),
+  };
 }
 
 function warn(error: unknown): void {

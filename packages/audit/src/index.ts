@@ -6,6 +6,7 @@ export type { EraseOptions, Erasure } from "./erase.js";
 export { AuditError, type AuditErrorCode } from "./errors.js";
 export type { ExportOptions } from "./export.js";
 export type { ExpireOptions, Expiry, ExpiryReport } from "./forget.js";
+export type { HistoryEvent } from "./history.js";
 export type { Hold, ReleaseOptions } from "./holding.js";
 export type { Left } from "./left.js";
 export type { Note } from "./log.js";
@@ -13,5 +14,5 @@ export type { AuditOptions, AuditSettings, EmbeddedAuditOptions, Watched } from 
 export type { DryRun, TableCount } from "./removal.js";
 export type { Restored } from "./restore.js";
 export type { Status, TableStatus } from "./status.js";
-export type { HistoryEvent, Key } from "./subject.js";
+export type { Key } from "./subject.js";
 export type { Undone } from "./undone.js";

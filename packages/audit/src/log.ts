@@ -14,6 +14,8 @@ export interface Log {
 export interface OpenLog extends Log {
   /** For statements that read a whole table. */
   readonly slowQuery: Query;
+  /** Lets new events take the room of removed content. */
+  vacuum(): Promise<void>;
   readonly proofs: Proofs;
   readonly signal: AbortSignal;
 }

@@ -2,6 +2,7 @@
  * Brings the digests of events into the ledger. It keeps no state: it asks the ledger how far the
  * log goes, and the database for what follows. It may be killed at any time, and several may run.
  */
+
 import { setTimeout as delay } from "node:timers/promises";
 import { ClientError } from "@sealane/client";
 import { DEPTH } from "@sealane/receipt/audit";
@@ -9,6 +10,7 @@ import { errorCode, fieldsOf } from "@sealane/wire";
 import type { Query } from "./database.js";
 import { copyError } from "./errors.js";
 import { type Sealed, type Stored, seal } from "./event.js";
+import { indexAfterBatch } from "./indexer.js";
 import { LAYER_CHARS_MAX } from "./limits.js";
 import { type Head, headOf, type Log, spansOf } from "./log.js";
 import { NOT_THE_LOG } from "./sql/numbering.js";
@@ -46,6 +48,7 @@ export async function flush(log: Log, signal: AbortSignal): Promise<void> {
       if (error instanceof ClientError && error.code === "conflict") continue; // another relay was faster
       throw error;
     }
+    await indexAfterBatch(log, body.first, batch.last);
     // This call has made that batch, and left nothing out. Under load there is always one more.
     if (batch.is_last) return;
   }

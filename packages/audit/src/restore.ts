@@ -1,15 +1,18 @@
 /** Lets a restored database continue the log of the one that it replaces. */
+
 import type { Span } from "@sealane/receipt/audit";
 import { errorCode } from "@sealane/wire";
 import { HAS_CONTENT } from "./claims.js";
 import { compare, recorded } from "./compare.js";
 import { seal } from "./event.js";
 import { strip } from "./forget.js";
+import { hasIndex, indexAll } from "./indexer.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { groupsOf, headOf, type Note, type OpenLog, signed, spansOf } from "./log.js";
 import { take } from "./relay.js";
 import type { DryRun, TableCount } from "./removal.js";
-import { type Found, numberedIn, search, storedAt } from "./stored.js";
+import { search } from "./search.js";
+import { type Found, numberedIn, storedAt } from "./stored.js";
 import { type Decisions, readDecisions, type Undone, undoneIn } from "./undone.js";
 
 /** The optional lists are there only if they are not empty. */
@@ -56,6 +59,7 @@ export async function declareRestore(log: OpenLog, options: Note & DryRun): Prom
   const erasedAgainIn = await forgetAgain(log, decisions, { agreed, matched, lost }, isReal);
   const isLost = (number: number) => has(lost, number) || decisions.naming("restore", number) !== undefined;
   if (isReal) await acceptAgain(log, decisions, isLost);
+  if (isReal && (await hasIndex(query))) await indexAll(log);
   const undone = await undoneIn(query, decisions, isLost);
   return {
     lost: lost.reduce((sum, [first, last]) => sum + last - first + 1, 0),

@@ -5,8 +5,6 @@ import { BATCH_EVENTS_MAX } from "./limits.js";
 
 /** The events of one query have about this size at most, unless it returns only one. */
 const READ_BYTES_MAX = 8 * 1024 * 1024;
-/** A search looks at this many events in one statement. */
-const SEARCH_EVENTS_MAX = 50_000;
 const NAMES = Object.keys(COLUMNS);
 /** One array of texts costs the database much less than an object. */
 const TEXTS = `array[${[...Object.values(COLUMNS), "cardinality(e.before)", "cardinality(e.after)"].map((sql) => `${sql}::text`)}]
@@ -41,24 +39,6 @@ export async function* storedAt(query: Query, found: readonly Found[]): AsyncGen
     );
     yield events.map((event, index) => ({ ...event, number: chosen[index]?.number ?? 0 }));
     at += events.length;
-  }
-}
-
-/**
- * Looks at the events with the numbers up to `last`, in steps. No index serves a search, because
- * each one would cost every write.
- * @param sql - More columns, and a condition. The event is `e`, and the values begin with `$3`.
- */
-export async function* search<More>(
-  query: Query,
-  last: number,
-  sql: { readonly columns?: string; readonly where: string },
-  ...values: unknown[]
-): AsyncGenerator<readonly (Found & More)[], void> {
-  const columns = ["n.number", "n.id", sql.columns].filter(Boolean).join(", ");
-  for (let first = 1; first <= last; first += SEARCH_EVENTS_MAX) {
-    const select = `select ${columns} from numbered($1::bigint, $2::bigint) as n, ${EVENT} where ${sql.where} order by 1`;
-    yield await query<Found & More>(select, first, Math.min(last, first + SEARCH_EVENTS_MAX - 1), ...values);
   }
 }
 

@@ -2,6 +2,7 @@
  * Finds the decisions that the ledger has, and that a restore has taken from the database
  * (docs/spec/audit-log.md §6). It keeps no state, so no later restore can make the log forget one.
  */
+
 import { DEPTH, Notices } from "@sealane/receipt/audit";
 import { fieldsOf, fromUtf8, safeText } from "@sealane/wire";
 import { HAS_CONTENT } from "./claims.js";
@@ -10,6 +11,7 @@ import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
 import { readHolds } from "./holds.js";
 import type { OpenLog } from "./log.js";
+import { actionClues, eventsSql } from "./search.js";
 
 /** An error names this many decisions, and counts the others. */
 const NAMED_MAX = 3;
@@ -101,9 +103,10 @@ export async function undoneIn(
  */
 async function isWhole({ slowQuery }: OpenLog): Promise<boolean> {
   const [row] = await slowQuery<{ isWhole: boolean }>(
-    `select not exists (select from batches where array_position(ids, null) is not null)
+    `select not exists (select from index_parts where has_lost)
+       and not exists (select from state, unnest(unindexed('{}', 1, numbered)) as span, numbered(lower(span), upper(span) - 1) where id is null)
        and array(select name from holds order by 1) = array(select name from (
-         select distinct on (1) notice::json->>'hold' as name, what from events
+         select distinct on (1) notice::json->>'hold' as name, what from ${eventsSql(actionClues("hold", "release"))} as e
          where what in ('hold', 'release') and notice is not null order by 1, id desc) as last where what = 'hold' order by 1) as "isWhole"`,
   );
   return row?.isWhole === true;

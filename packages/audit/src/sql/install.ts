@@ -1,7 +1,10 @@
 /** The statements that make the schema `sealane_audit`, or migrate it from an earlier release. */
+
 import { COLUMNS } from "./columns.js";
 import { COMPARING } from "./comparing.js";
+import { FINDING } from "./finding.js";
 import { FORGETTING } from "./forgetting.js";
+import { INDEX_RIGHTS, INDEX_TABLES, INDEXING } from "./indexing.js";
 import { MENDING } from "./mending.js";
 import { NOTING } from "./noting.js";
 import { NUMBERING } from "./numbering.js";
@@ -11,7 +14,19 @@ import { REFUSE_REPLICATED, SCHEMA_VERSION, TO_VERSION_2, VERSION_1 } from "./ta
 import { WATCHING } from "./watching.js";
 
 /** A replaced function keeps its rights. The functions of the triggers are not among these. */
-const FUNCTIONS = [SESSION, COLUMNS, NOTING, MENDING, PERSONS, WATCHING, NUMBERING, COMPARING, FORGETTING]
+const FUNCTIONS = [
+  SESSION,
+  COLUMNS,
+  NOTING,
+  MENDING,
+  PERSONS,
+  WATCHING,
+  NUMBERING,
+  COMPARING,
+  INDEXING,
+  FINDING,
+  FORGETTING,
+]
   .join("\n")
   .replace(/^ {2}create (?=function|procedure)/gm, "  create or replace ");
 
@@ -66,6 +81,7 @@ begin
   end if;
   if found_version < 'select 2' then ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED].join("\n")}
   end if;
+  ${INDEX_TABLES}
   ${FUNCTIONS}
   create or replace function sealane_audit.schema_version() returns int language sql as 'select ${SCHEMA_VERSION}';
   if found_version >= 'select 2' then
@@ -73,6 +89,7 @@ begin
   else
     insert into state (version) values (${SCHEMA_VERSION}); ${REVOKE}
   end if;
+  ${INDEX_RIGHTS}
   ${GRANT}
   perform set_config(name, value, true) from unnest(names, earlier) as setting (name, value);
 end $install$`;

@@ -92,6 +92,7 @@ export const NUMBERING = `
     straddling bigint[];
   begin
     perform from state for update;
+    perform drop_parts(1, numbered) from state; -- Another server may also hash differently.
     straddling := array(select id from numbered((select coalesce(max(last), 0) + 1 from batches where last <= agreed), agreed) order by number);
     delete from batches where last > agreed;
     if straddling <> '{}' then insert into batches (last, ids) values (agreed, straddling); end if;

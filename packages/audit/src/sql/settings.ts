@@ -9,3 +9,6 @@ export const PRINTING = `${OWN_PATH} set extra_float_digits = 3 set datestyle = 
 
 /** Writers queue behind a request for a lock. So no request waits for longer than this. */
 export const SHORT_WAITS = "set lock_timeout = 100";
+
+/** The planner gets no choice, whatever the statistics say. */
+export const BY_INDEX = "set enable_seqscan = off set enable_bitmapscan = off set jit = off";

@@ -212,7 +212,7 @@ export const WATCHING = `
     execute format('grant execute on function record, note, standing, is_met to %I', grantee);
     if may_relay then
       execute format('grant select on all tables in schema sealane_audit to %I', grantee);
-      execute format('grant execute on function take, find_chores, do_chore, settle, differences to %I', grantee);
+      execute format('grant execute on function take, index_step, find_chores, do_chore, settle, differences to %I', grantee);
     end if;
     perform announce('settings', jsonb_build_object('changed', array[case when may_relay then 'relays' else 'writers' end]));
   end $$;`;
