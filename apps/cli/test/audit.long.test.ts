@@ -152,7 +152,7 @@ describe("sealane audit", () => {
     );
     await exported(1, ["--table", "invoices", "--at", "now"]);
     await audit(0, "acknowledge", "gap", "--reason", "a repair");
-    await audit(0, "check");
+    await audit(0, "check", "--full");
     expect(await audit(2, "expire", "--older-than", "6m")).toContain("Write 6mo or 6min");
     async function atTerminal(answer: string, ...args: string[]) {
       const io = Object.assign(new FakeIo(chunksOf(answer)), { stdinIsTerminal: true, stderrIsTerminal: true });

@@ -30,6 +30,7 @@ export const TIMEOUT_MS_DEFAULT = 60_000;
 const LATE_MS_DEFAULT = 3_600_000;
 const RELAY_EVERY_MS = 500;
 const UPKEEP_EVERY_MS = 10_000;
+const UPKEEP_PATIENCE_MS = 1_000;
 /** A statement that reads a whole table may take this many times as long as another. */
 const SLOW_FACTOR = 60;
 const TIMER_MS_MAX = 2 ** 31 - 1;
@@ -44,8 +45,10 @@ export interface AuditEvent extends Note {
 export interface CheckOptions {
   /** An event that took longer to reach the ledger is `late`. Default: 1 h. */
   readonly lateMs?: number | undefined;
-  /** Skips the events that reached the ledger before this time. */
+  /** Checks each row, and each event that reached the ledger at this time or later. */
   readonly since?: Date | undefined;
+  /** Checks everything, and believes nothing that an earlier check has left in the database. */
+  readonly full?: boolean | undefined;
 }
 
 type OpenOptions = AuditOptions | (EmbeddedAuditOptions & { readonly serviceCertificate: string });
@@ -72,7 +75,7 @@ export class Audit {
     const upkeep = () =>
       mend(this.#log)
         .catch((error: unknown) => (signal.aborted ? undefined : onError(error)))
-        .then(() => settle(this.#log, 0));
+        .then(() => settle(this.#log, UPKEEP_PATIENCE_MS));
     this.#relaying = Promise.all([
       repeat(() => flush(log, signal), RELAY_EVERY_MS, signal, onError),
       repeat(() => indexBacklog(this.#log), UPKEEP_EVERY_MS, signal, onError),
@@ -115,10 +118,13 @@ export class Audit {
 
   /**
    * Compares the events with the ledger, and the tables with the events. It blocks no writer. An
-   * event that is erased meanwhile counts as removed.
+   * event that is erased meanwhile counts as removed. In a large log it continues from its last
+   * run, and `partial` says what it has read.
    */
-  async check({ lateMs = LATE_MS_DEFAULT, since = new Date(0) }: CheckOptions = {}): Promise<Report> {
-    return (await check(this.#log, { since, until: await this.#now() }, lateMs)).report;
+  async check({ lateMs = LATE_MS_DEFAULT, since, full = false }: CheckOptions = {}): Promise<Report> {
+    if (typeof full !== "boolean") throw misuse(new TypeError('"full" must be true or false'));
+    if (full && since !== undefined) throw misuse(new TypeError('give "full" or "since", not both'));
+    return (await check(this.#log, { since, until: await this.#now(), lateMs, full })).report;
   }
 
   /**
@@ -134,8 +140,8 @@ export class Audit {
     if (!Array.isArray(problems) || problems.length === 0 || !problems.every((each) => ACKNOWLEDGEABLE.includes(each)))
       throw misuse(new TypeError(`name one or more of these problems: ${ACKNOWLEDGEABLE.join(", ")}`));
     return this.#changing(async () => {
-      const period = { since: new Date(0), until: await this.#now(true) };
-      const checked = await check(this.#log, period, options.lateMs ?? LATE_MS_DEFAULT);
+      const { lateMs = LATE_MS_DEFAULT } = options;
+      const checked = await check(this.#log, { until: await this.#now(true), lateMs, full: false });
       const count = await acknowledge(this.#log, checked, problems, options);
       await this.baseline();
       return count;

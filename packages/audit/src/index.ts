@@ -1,10 +1,11 @@
 export { attach, attachSql } from "./attach.js";
 export { Audit, type AuditEvent, type CheckOptions } from "./audit.js";
-export type { Acknowledgeable, Finding, Report } from "./check.js";
+export type { Acknowledgeable, Report } from "./check.js";
 export type { Database } from "./database.js";
 export type { EraseOptions, Erasure } from "./erase.js";
 export { AuditError, type AuditErrorCode } from "./errors.js";
 export type { ExportOptions } from "./export.js";
+export type { Finding } from "./findings.js";
 export type { ExpireOptions, Expiry, ExpiryReport } from "./forget.js";
 export type { HistoryEvent } from "./history.js";
 export type { Hold, ReleaseOptions } from "./holding.js";

@@ -2,10 +2,16 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { errorCode } from "@sealane/wire";
 import type { OpenLog } from "./log.js";
+import { isMigrated } from "./status.js";
+import { type Step, stepsOf } from "./steps.js";
 
 export const LOCK_NOT_AVAILABLE = "55P03";
 /** Another relay or a migration may hold a table. */
-export const BUSY_MS = 200;
+const BUSY_MS = 200;
+/** A comparison is given up if some rows without a key have not rested in this many passes. */
+const PASSES_MAX = 6;
+/** The next call sweeps the rest. */
+const SWEEP_STEPS_MAX = 100;
 
 /**
  * Mends each table in a transaction of its own. A table that is locked stays as it is, and `check`
@@ -36,26 +42,47 @@ export async function mend({ query, signal }: OpenLog, tries = 1): Promise<void>
  * @param patienceMs - How long to wait for a table that somebody else holds.
  */
 export async function settle(log: OpenLog, patienceMs: number, onStep?: (table: string) => void): Promise<void> {
-  const { query, slowQuery, signal } = log;
+  const { query } = log;
   const due = await query<{ id: number; name: string }>(
     "select id, settings->>'table' as name from tables where ended is null and settled < revision order by id",
   );
   const failures: unknown[] = [];
   for (const { id, name } of due) {
-    for (let waitedMs = 0; waitedMs <= patienceMs; ) {
-      signal.throwIfAborted();
-      const [step] = await slowQuery<{ settle: string }>("select settle($1::int)", id).catch((error: unknown) => {
-        failures.push(error);
-        return [];
-      });
-      if (step?.settle === "more") onStep?.(name);
-      else if (step?.settle !== "busy" && step?.settle !== "stale") break;
-      else {
-        waitedMs += BUSY_MS;
-        await (step.settle === "stale" ? mend(log) : undefined);
-        await delay(BUSY_MS, undefined, { signal });
-      }
+    try {
+      for await (const { outcome } of patiently(log, patienceMs, stepsOf(log, "settle($1::int) as outcome", id)))
+        if (outcome !== "done") onStep?.(name);
+    } catch (error) {
+      log.signal.throwIfAborted();
+      failures.push(error);
     }
   }
   if (failures.length > 0) throw failures[0];
+  if (!(await isMigrated(query))) return;
+  let steps = 0;
+  for await (const _ of stepsOf(log, "sweep_step()")) if (++steps === SWEEP_STEPS_MAX) break;
+}
+
+/**
+ * Yields the steps of a comparison that make progress, and waits or mends between the others. It
+ * ends early if the table cannot be read, or once it has waited for `patienceMs`.
+ */
+export async function* patiently<Row extends Step>(
+  log: OpenLog,
+  patienceMs: number,
+  steps: AsyncIterable<Row>,
+): AsyncGenerator<Row, void> {
+  let [waitedMs, passes] = [0, 1];
+  for await (const step of steps) {
+    const { outcome } = step;
+    if (outcome === "unreadable" || (outcome === "again" && ++passes > PASSES_MAX)) return;
+    if (outcome === "more" || outcome === "again" || outcome === "done") {
+      yield step;
+      continue;
+    }
+    if (outcome === "stale") await mend(log);
+    if (outcome === "unsettled") await settle(log, 0);
+    waitedMs += BUSY_MS;
+    if (waitedMs > patienceMs) return;
+    await delay(BUSY_MS, undefined, { signal: log.signal });
+  }
 }

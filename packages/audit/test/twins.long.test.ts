@@ -5,6 +5,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { INSTALLERS, useServer } from "./server.js";
+import { waitsForRelay } from "./waits.js";
 
 const STATEMENTS = 400;
 const SCHEMA = `
@@ -98,11 +99,22 @@ const asLogged = (name: string) => `
   from pg_attribute where attrelid = '${name}'::regclass and attnum > 0 and not attisdropped and attname not in ('secret', 'hidden')`;
 
 describe("with and without the log", () => {
-  const { newDatabase, exported, checked } = useServer();
+  const server = useServer();
+  const { newDatabase, exported, checked } = server;
+
+  // `waits.deep.test.ts` measures the same on the clock.
+  test("beside pgbench, a migration waits for one bounded step of the relay at most", async () => {
+    const { tableWaits, rowsReadMax } = await waitsForRelay(server, { rows: 5_000, padBytes: 400, rounds: 1 });
+    expect(tableWaits).toBeLessThanOrEqual(15); // one for each migration
+    expect(rowsReadMax).toBeGreaterThan(0);
+    expect(rowsReadMax).toBeLessThan(2_500);
+  });
 
   test.each(INSTALLERS)("all results are equal, and the log gives the tables: %s installs", async (installer) => {
     const [logged, bare] = [await newDatabase(SCHEMA), await newDatabase(SCHEMA)];
     const tables = Object.fromEntries(TABLES.map((name) => [name, { omit: ["secret"], person: "a" }]));
+    // One of the two compares in small steps.
+    if (installer === "app") await logged.owner.query(`alter database ${logged.name} set sealane_audit.step = 20`);
     const audit = await logged.open({ tables }, installer);
     const seed = Number(process.env.SEALANE_SEED ?? 1) * 1_000 + INSTALLERS.indexOf(installer);
     let successes = 0;

@@ -1,5 +1,5 @@
 /** `sealane audit status`, `check`, `history` and `export`. */
-import type { Finding, Status, TableStatus } from "@sealane/audit";
+import type { Finding, Report, Status, TableStatus } from "@sealane/audit";
 import { actorText, counted, keyText, nameText, showEvent, visibleText } from "@sealane/verify/parts";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
@@ -61,21 +61,37 @@ export function requireWell({ problem, oldest, oldestAgeMs, tables }: Status): v
 
 export async function printCheck(
   io: Io,
-  flags: AuditFlags & { readonly from?: Date; readonly late?: number },
+  flags: AuditFlags & { readonly from?: Date; readonly late?: number; readonly full?: boolean },
 ): Promise<void> {
-  const report = await withAudit(io, flags, (audit) => audit.check({ since: flags.from, lateMs: flags.late }));
-  const { events, problems, findings, ...others } = report;
-  const counts = Object.entries(others).flatMap(([what, count]) => (count > 0 ? [`${count} ${what}`] : []));
-  const lines = [
-    ...findings.map((finding) => visibleText(`${finding.problem}: ${findingText(finding)}`)),
-    ...(problems > findings.length ? [`and ${problems - findings.length} more`] : []),
-    [counted(problems, "problem"), `${counted(events, "event")} in the ledger`, ...counts].join(", "),
-  ];
+  const { from: since, late: lateMs, full } = flags;
+  if (full === true && since !== undefined) throw usageError("give --full or --from, not both");
+  const report = await withAudit(io, flags, (audit) => audit.check({ since, lateMs, full }));
+  const { problems } = report;
+  const lines = checkLines(report, since);
   await io.printLine(flags.json === true ? JSON.stringify({ ok: problems === 0, ...report }) : lines.join("\n"));
   if (problems > 0)
     throw new CliError(
       "the check has found problems. If you know their cause, `sealane audit acknowledge` records that",
     );
+}
+
+export function checkLines({ events, problems, findings, partial, ...others }: Report, since?: Date): string[] {
+  const counts = Object.entries(others).flatMap(([what, count]) => (count > 0 ? [`${count} ${what}`] : []));
+  const all = `${counted(events, "event")} in the ledger${since ? ` since ${since.toISOString()}` : ""}`;
+  const summary =
+    partial === undefined
+      ? [[counted(problems, "problem"), all, ...counts].join(", ")]
+      : [
+          `${counted(problems, "problem")} in the part that was checked`,
+          `checked now: ${[`${partial.events} of ${all}`, `${partial.newEvents} new`, ...counts].join(", ")}`,
+          ...(partial.tables.length > 0 ? [`not compared whole: ${partial.tables.join(", ")}`] : []),
+          `The database says that the rest was checked at ${partial.restCheckedSince} or later. --full checks everything.`,
+        ];
+  return [
+    ...findings.map((finding) => `${finding.problem}: ${findingText(finding)}`),
+    ...(problems > findings.length ? [`and ${problems - findings.length} more`] : []),
+    ...summary,
+  ].map(visibleText);
 }
 
 function findingText(finding: Finding): string {

@@ -66,10 +66,12 @@ export function addAudit(program: Command, io: Io): void {
   add(
     "check",
     "compare the tables with the log, and the log with the ledger",
-    "Name each row that differs from the log, each event that differs from the ledger, and each gap. The exit code is 1 if there is one.",
+    "Name each row that differs from the log, each event that differs from the ledger, and each gap. The exit code is 1 if there is one. " +
+      "In a large log, it checks what is new since its last run, each open finding, and a slice of the rest.",
     "",
   )
     .option("--from <time>", "skip the events that reached the ledger before this day or time", since)
+    .option("--full", "check every event and row, and believe no earlier check")
     .addOption(lateOption())
     .action(onDemand(io, async () => (await read()).printCheck));
 

@@ -5,7 +5,7 @@
  * that was switched off and on again still shows. The relay compares that with the last result. If
  * a superuser has installed the log, an event trigger also does so after each migration.
  */
-import { OWN_PATH, SHORT_WAITS } from "./settings.js";
+import { OWN_PATH, PRINTING, SHORT_WAITS } from "./settings.js";
 
 export const MENDING = `
   -- A table and its partitions. Unlike pg_partition_tree, it waits for no lock.
@@ -49,6 +49,7 @@ export const MENDING = `
     ) select jsonb_build_object(
       'relation', concat_ws(' ', place(), rel),
       'function', (select xmin::text from pg_proc where oid = function_of(which)),
+      'guard', (select xmin::text from pg_event_trigger where evtname = 'sealane_audit' and evtenabled = 'A'),
       'triggers', (select jsonb_object_agg(concat_ws(' ', part, tgname), concat_ws(' ', t.oid, t.xmin))
         from parts_of(rel) join pg_trigger as t on tgrelid = part
         where tgfoid = function_of(which) and (tgname = trigger_name(which) or part = rel)),
@@ -90,34 +91,46 @@ export const MENDING = `
 
   -- With 0 tries it changes no trigger, because a statement on that table may be running.
   create function sealane_audit.mend(which int, tries int, wishes jsonb default '{}') returns void
-  language plpgsql ${OWN_PATH} set timezone = utc set extra_float_digits = 3 as $$
+  language sql ${OWN_PATH} as $$ select mend_after(which, tries, wishes, false, false) $$;
+
+  -- "is_own" says that this session has just migrated the table, and "was_on" that its triggers
+  -- have missed nothing.
+  create function sealane_audit.mend_after(which int, tries int, wishes jsonb, is_own boolean, was_on boolean) returns void
+  language plpgsql ${PRINTING} as $$
   declare
-    t tables; rel regclass; s jsonb; found_now jsonb; since text; source text; lack record;
-    is_broken boolean; is_gap boolean; is_altered boolean; changed text[];
+    t tables; rel regclass; s jsonb; found_now jsonb; since text; source text; lack record; told bigint; changed text[];
+    is_broken boolean; is_gap boolean; is_rewritten boolean; is_altered boolean; is_due boolean;
   begin
+    -- A migration holds its table, and then needs this row. So nobody may wait the other way round.
+    select * into t from tables where id = which and ended is null;
+    rel := relation_of(t);
+    if rel is not null then
+      is_broken := t.seen is null or exists (select from lacking(rel, which) where is_needed);
+      if is_broken and tries = 0 then return; end if;
+      perform lock_briefly(rel, case when is_broken then 'share row exclusive' else 'access share' end, tries);
+    end if;
     select * into t from tables where id = which and ended is null for update;
     if not found then return; end if;
     since := iso(greatest(t.seen_at, (select seen_at from state)));
     rel := relation_of(t);
     if rel is null then perform finish(t, 'drop', since); return; end if;
-    perform lock_briefly(rel, 'access share', tries);
     is_broken := exists (select from lacking(rel, which) where is_needed);
-    if is_broken or t.seen is null then
-      if tries = 0 then return; end if;
-      perform lock_briefly(rel, 'share row exclusive', tries);
-    end if;
+    if is_broken and tries = 0 then return; end if;
+    perform lock_briefly(rel, case when is_broken then 'share row exclusive' else 'access share' end, 1);
     found_now := inspect(rel, which);
-    is_gap := t.seen is not null and (is_broken
+    is_gap := t.seen is not null and not was_on and (is_broken
       or (found_now->'relation', found_now->'function') is distinct from (t.seen->'relation', t.seen->'function')
       or exists (select from jsonb_each(t.seen->'triggers') where value <> found_now->'triggers'->key));
     s := resolve(rel, with_person(t.settings));
     changed := array(select key from jsonb_each(choices(wished(s, wishes))) where value <> choices(s)->key);
     s := with_roots(rel, completed(wished(s, wishes), (t.settings->>'top')::int));
     s := s || jsonb_build_object('references', array(select jsonb_array_elements(s->'references') union select references_of(which, s)));
-    is_altered := description(s) <> description(t.settings) or found_now->'shape' <> t.seen->'shape'
-      or not (found_now->'files') @> (t.seen->'files')
+    is_rewritten := not (found_now->'files') @> (t.seen->'files')
       or exists (select from jsonb_object_keys(found_now->'files') as part
                  where not t.seen->'files' ? part and pg_relation_size(part::oid) > 0);
+    is_altered := is_rewritten or description(s) <> description(t.settings) or found_now->'shape' <> t.seen->'shape';
+    is_due := t.seen is null or is_gap or is_rewritten;
+    if is_altered and not is_due then is_due := keeps_rows(t, s, found_now) is not true; end if;
 
     update tables set is_mending = true where id = which;
     source := trigger_source(which, s);
@@ -135,6 +148,7 @@ export const MENDING = `
                         for each statement execute function note_%s()', lack.name, lack.part, which);
       end if;
       execute format('alter table %s enable always trigger %I', lack.part, lack.name);
+      exit when tries = 1 and not is_own and not is_broken and is_awaited(); -- The rest stays a chore.
     end loop;
 
     if t.seen is null then
@@ -143,15 +157,19 @@ export const MENDING = `
       t.page := 0;
       t.since_xid := pg_current_xact_id()::xid;
     elsif is_altered then
-      perform announce('alter', jsonb_build_object('since', since, 'isRekeyed', key_in(s) <> key_in(t.settings), 'changed', changed),
+      told := announce('alter', jsonb_build_object('since', since, 'isRekeyed', key_in(s) <> key_in(t.settings), 'changed', changed),
         which, rel::text, description(s));
+      if not is_own and changed = '{}' then perform unsign(told); end if;
+      if not is_due and t.settled = t.revision then perform unsign(announce('settled', '{"found": 0}', which, rel::text)); end if;
     elsif changed <> '{}' then
       perform announce('settings', jsonb_build_object('changed', changed), which, rel::text);
     end if;
-    if is_gap then perform announce('gap', jsonb_build_object('since', since), which, rel::text); end if;
+    if is_gap then perform unsign(announce('gap', jsonb_build_object('since', since), which, rel::text)); end if;
+    -- No event trigger sees who alters a type.
+    if is_due then perform add_cause(which, is_own and not is_gap and not is_retyped(t.seen, found_now)); end if;
     update tables set is_mending = false, settings = s, floor = t.floor, parts = t.parts, page = t.page,
       since_xid = t.since_xid, names = array(select unnest(names) union select rel::text),
-      has_gap = has_gap or is_gap, revision = revision + (t.seen is null or is_altered or is_gap)::int,
+      has_gap = has_gap or is_gap, revision = revision + is_due::int,
       seen_at = clock_timestamp(),
       seen = case when is_broken then inspect(rel, which)
         else found_now || jsonb_build_object('function', inspect(rel, which)->'function') end
@@ -160,10 +178,16 @@ export const MENDING = `
 
   create function sealane_audit.finish(t tables, action text, since text) returns void language plpgsql
   set client_min_messages = warning as $$
+  declare
+    told bigint;
   begin
     update tables set is_mending = true, ended = action, ended_at = clock_timestamp() where id = t.id;
     execute format('drop function if exists note_%s cascade', t.id);
-    perform announce(action, jsonb_build_object('since', since), t.id, t.settings->>'table');
+    told := announce(action, jsonb_build_object('since', since), t.id, t.settings->>'table');
+    -- Whoever has dropped a table still has its lock.
+    if action = 'drop' and not exists (select from pg_locks where pid = pg_backend_pid()
+      and relation = (t.settings->>'oid')::oid and mode = 'AccessExclusiveLock') then perform unsign(told); end if;
+    delete from causes where table_id = t.id;
     update tables set is_mending = false where id = t.id;
   end $$;
 
@@ -212,12 +236,14 @@ export const MENDING = `
   end $$;
 
   -- The owner of the log may switch a trigger off, as a restore does. For anybody else it is on
-  -- again at the end of the statement. Either way the log shows a gap.
+  -- again at the end of the statement. Either way the log shows a gap, because that very statement
+  -- can call a function that writes. For the same reason, no statement inside another is believed.
   create function sealane_audit.after_ddl() returns event_trigger language plpgsql
   security definer ${OWN_PATH} set lock_timeout = 1000 as $$
   declare
-    is_owner boolean := pg_has_role(session_user, current_user, 'member'); chore record;
+    is_owner boolean := pg_has_role(session_user, current_user, 'member'); chore record; stack text; was_on boolean;
   begin
+    get diagnostics stack = pg_context;
     if not exists (select from state where name is not null) or exists (select from tables where is_mending)
       or (select bool_and(schema_name is not distinct from 'pg_temp') from pg_event_trigger_ddl_commands())
     then return; end if;
@@ -225,14 +251,21 @@ export const MENDING = `
     for chore in
       select * from chores(array(select relation from pg_locks where pid = pg_backend_pid() and relation is not null
         and mode in ('ShareUpdateExclusiveLock', 'ShareRowExclusiveLock', 'AccessExclusiveLock')))
-      where not (is_broken and is_owner)
     loop
       begin
-        if chore.rel is null then perform mend(chore.which, 1); else perform watch(chore.rel, '{}', 1, true); end if;
+        if chore.rel is not null then perform watch(chore.rel, '{}', 1, true); continue; end if;
+        was_on := tg_tag = 'ALTER TABLE' and strpos(stack, chr(10)) = 0
+          and (select has_stayed_on(t, inspect(relation_of(t), id)) from tables as t where id = chore.which);
+        if was_on or not (chore.is_broken and is_owner) then
+          perform mend_after(chore.which, 1, '{}', true, was_on);
+          continue;
+        end if;
       exception when others then
-        if chore.is_broken then
+        if chore.is_broken and not is_owner then
           raise insufficient_privilege using message = 'only the owner of the audit log may switch its triggers off';
-        end if; -- The relay does the rest.
+        end if;
       end;
+      -- The relay does the rest.
+      insert into causes (table_id, was_off) select chore.which, true where chore.which is not null;
     end loop;
   end $$;`;

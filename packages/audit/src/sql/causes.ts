@@ -1,0 +1,71 @@
+/**
+ * Says whether rows can have changed without events, and who has done that.
+ *
+ * Each such occasion since the last comparison is a _cause_. It names somebody only if the event
+ * trigger has seen that session's own statement.
+ */
+
+/** An earlier release kept no causes, so each of its tables may have one. */
+export const CAUSES_TABLE = `
+  create table sealane_audit.causes (
+    table_id int, id uuid default gen_random_uuid(), who text, login text, role text,
+    was_off boolean not null default false, -- the triggers may have been off
+    primary key (table_id, id)
+  );
+  insert into causes (table_id) select id from tables where ended is null;`;
+
+export const CAUSES = `
+  create function sealane_audit.add_cause(which int, is_own boolean default false) returns void language sql as $$
+    insert into causes (table_id, who, login, role) select which, own.* from (select) as one left join (
+      select nullif(current_setting('audit.who', true), ''), session_user, nullif(current_setting('role'), 'none')) as own on is_own
+  $$;
+
+  -- A baseline is the act of whoever reads the table. Differences are somebody's only if each
+  -- revision has a cause, and all of those name the same.
+  create function sealane_audit.author_of(t tables, out who text, out login text, out role text) language sql stable as $$
+    select nullif(current_setting('audit.who', true), ''), session_user::text, nullif(current_setting('role'), 'none') where t.settled = 0
+    union all select min(who), min(login), min(role) from causes where table_id = t.id
+    having t.settled > 0 and count(*) = t.revision - t.settled and count(distinct array[who, login, role]) = 1
+  $$;
+
+  -- For a notice of something that this session has only noticed.
+  create function sealane_audit.unsign(own bigint) returns void language sql set enable_seqscan = off set jit = off as $$
+    update events set who = null, login = null, role = null where id = own
+  $$;
+
+  -- Whether a label or a composite type that the table had is printed in another way now.
+  create function sealane_audit.is_retyped(seen jsonb, found_now jsonb) returns boolean language sql immutable as $$
+    select exists (
+      select split_part(one, ' ', 1) from jsonb_array_elements_text(found_now->'shape'->3) as one where not seen->'shape'->3 ? one
+      intersect select split_part(one, ' ', 1) from jsonb_array_elements_text(seen->'shape'->3) as one)
+  $$;
+
+  -- Whether the catalog proves that the log still gives each row of the same files, under the new
+  -- settings. Without a key, the tag of a row changes with the list of its columns.
+  create function sealane_audit.keeps_rows(t tables, s jsonb, found_now jsonb) returns boolean language sql stable as $$
+    select current_setting('transaction_isolation') = 'read committed'
+      and (t.settled < t.revision or not exists (select from causes where table_id = t.id))
+      and not is_retyped(t.seen, found_now) and not exists (select from parts_of((s->>'oid')::oid) where kind = 'f')
+      and key_in(s) = key_in(t.settings) and (key_in(s) <> '{}'
+        or (s->'top' = t.settings->'top' and array(select slot from logged_in(s)) = array(select slot from logged_in(t.settings))))
+      and not exists (
+        select from logged_in(s) as c left join logged_in(t.settings) as was using (slot)
+        where case when slot <= (t.settings->>'top')::int
+          then (c.type = was.type or array[c.type, was.type]::regtype[] <@ '{text,varchar}') is not true
+          else exists (select from jsonb_object_keys(t.seen->'files') as part, lateral (
+              select left(substr(array_to_json(case when builtin(c.type) is not null then attmissingval end)::text, 2), -1) as fill, atthasmissing
+              from pg_attribute where attrelid = part::oid and attname = c.name limit 1) as own
+            where own.fill is distinct from c.fill or (atthasmissing and c.fill is null)) end)
+  $$;
+
+  -- After a statement such as "enable trigger user": whether the triggers have fired all the time.
+  -- The event trigger would have left a cause if they had been off before.
+  create function sealane_audit.has_stayed_on(t tables, found_now jsonb) returns boolean language sql stable as $$
+    select current_setting('transaction_isolation') = 'read committed' and current_setting('session_replication_role') <> 'replica'
+      and (found_now->'relation', found_now->'function', found_now->'guard')
+        is not distinct from (t.seen->'relation', t.seen->'function', t.seen->'guard')
+      and not exists (select from causes where table_id = t.id and was_off)
+      and not exists (select from jsonb_each_text(t.seen->'triggers') where not exists (
+        select from pg_trigger where oid = split_part(value, ' ', 1)::oid and tgenabled in ('A', 'O') and found_now->'triggers' ? key))
+      and not exists (select from lacking(relation_of(t), t.id) where is_needed and not t.seen->'triggers' ? concat_ws(' ', part::oid, name))
+  $$;`;
