@@ -1,7 +1,7 @@
 /** The statements that make the schema `sealane_audit`, or migrate it from an earlier release. */
 
 import { COLUMNS } from "./columns.js";
-import { COMPARING } from "./comparing.js";
+import { COMPARING, COMPARING_RIGHTS, COMPARING_TABLES } from "./comparing.js";
 import { FINDING } from "./finding.js";
 import { FORGETTING } from "./forgetting.js";
 import { INDEX_RIGHTS, INDEX_TABLES, INDEXING } from "./indexing.js";
@@ -82,6 +82,7 @@ begin
   if found_version < 'select 2' then ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED].join("\n")}
   end if;
   ${INDEX_TABLES}
+  ${COMPARING_TABLES}
   ${FUNCTIONS}
   create or replace function sealane_audit.schema_version() returns int language sql as 'select ${SCHEMA_VERSION}';
   if found_version >= 'select 2' then
@@ -91,5 +92,6 @@ begin
   end if;
   ${INDEX_RIGHTS}
   ${GRANT}
+  ${COMPARING_RIGHTS}
   perform set_config(name, value, true) from unnest(names, earlier) as setting (name, value);
 end $install$`;

@@ -19,6 +19,7 @@ export const NOTING = `
     action text, facts jsonb, which int default null, name text default null, about text default null,
     actor text default null, more text default null
   ) returns bigint language sql as $$
+    select add_cause(which) where action = 'gap' and facts ? 'sqlstate'; -- A trigger has missed a row.
     insert into events (id, what, notice, table_id, table_name, layout, who, data, bytes) overriding system value
     values (next_id(), action, facts::text, which, name, about,
       coalesce(actor, nullif(current_setting('audit.who', true), '')), more,
@@ -72,6 +73,7 @@ export const NOTING = `
     if op = 'truncate' then
       insert into events (id, table_id, table_name, what, copies) overriding system value
       values (next_id(), which, part::text, op, case when part = rel then 0 end);
+      if part <> rel then perform add_cause(which); end if;
       return;
     end if;
     -- A migration often changes every row next, so the function is written again now.

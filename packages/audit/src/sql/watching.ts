@@ -1,5 +1,6 @@
 /** What an administrator does: begin the log, choose its tables and roles, and detach. */
 import { LOG_NAME, NAME_RULE } from "../limits.js";
+import { COMPARING_CALLS } from "./rights.js";
 import { OWN_PATH, SHORT_WAITS } from "./settings.js";
 import { SCHEMA_VERSION } from "./tables.js";
 
@@ -145,7 +146,7 @@ export const WATCHING = `
     end if;
     perform mend(which, tries, wishes);
     if since is not null then
-      perform announce('gap', jsonb_build_object('since', iso(since), 'wasDetached', source.ended is not distinct from 'detach'), which, rel::text);
+      perform unsign(announce('gap', jsonb_build_object('since', iso(since), 'wasDetached', source.ended is not distinct from 'detach'), which, rel::text));
     end if;
     -- The lock of a new table covers its children.
     for child in select inhrelid from pg_inherits join newcomers() as n on n.rel = inhrelid where inhparent = watch.rel and s is not null loop
@@ -211,6 +212,7 @@ export const WATCHING = `
     execute format('grant usage on schema sealane_audit to %I', grantee);
     execute format('grant execute on function record, note, standing, is_met to %I', grantee);
     if may_relay then
+      execute format('grant execute on function ${COMPARING_CALLS} to %I', grantee);
       execute format('grant select on all tables in schema sealane_audit to %I', grantee);
       execute format('grant execute on function take, index_step, find_chores, do_chore, settle, differences to %I', grantee);
     end if;
