@@ -57,6 +57,7 @@ export function showEvent(text: string): ShownEvent {
 
 /** Names who acted. The login and the role follow only if they say more. */
 export function actorText({ who, login, role }: ShownEvent, quote: (name: string) => string): string {
+  if (who === undefined && login === undefined && role === undefined) return "(not known)";
   const more = [login === who ? undefined : login, role === login ? undefined : role].flatMap((name, index) =>
     name === undefined ? [] : [`${index === 0 ? "login" : "role"} ${JSON.stringify(name)}`],
   );
