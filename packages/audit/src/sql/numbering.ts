@@ -11,6 +11,10 @@ import { OWN_PATH } from "./settings.js";
 /** The SQLSTATE with which a database says that the ledger has another history of its log. */
 export const NOT_THE_LOG = "SL001";
 
+/** Each statement is planned once, and takes an index even if its table is empty then. */
+const ONE_PLAN = `set enable_seqscan = off set enable_bitmapscan = off set jit = off
+  set plan_cache_mode = force_generic_plan`;
+
 export const NUMBERING = `
   -- Without "offset 0", PostgreSQL would decompress the whole batch once for each of its events.
   create function sealane_audit.numbered(low bigint, high bigint) returns table (number bigint, id bigint)
@@ -22,21 +26,29 @@ export const NUMBERING = `
 
   -- The ids of the first events without a number. The statistics of that table are often outdated,
   -- so the planner gets no choice.
-  create function sealane_audit.waiting(most bigint) returns setof bigint language sql stable
-  set enable_seqscan = off set enable_bitmapscan = off as $$
-    (select e.id from holes, unnest(ids) as span,
+  create function sealane_audit.waiting(most bigint) returns setof bigint language plpgsql stable ${ONE_PLAN} as $$
+  begin
+    return query (select e.id from holes, unnest(ids) as span,
        lateral (select id from events where id >= lower(span) and id < upper(span) order by id limit most) as e)
     union all (select id from events where id > (select high from state) order by id limit most)
-    order by 1 limit most
-  $$;
+    order by 1 limit most;
+  end $$;
+
+  -- The ids must ascend.
+  create function sealane_audit.id_spans(ids bigint[]) returns int8multirange language plpgsql immutable as $$
+  begin
+    if ids[cardinality(ids)] - ids[1] < cardinality(ids) then return int8multirange(int8range(ids[1], ids[cardinality(ids)] + 1)); end if;
+    return (select range_agg(span) from (
+      select int8range(min(id), max(id) + 1) from unnest(ids) with ordinality as one (id, n) group by id - n) as runs (span));
+  end $$;
 
   -- Returns the batch after the ledger's last event. It is durable before anybody sends it, so every
   -- relay sends the same.
   create function sealane_audit.take(recorded bigint, recorded_mark uuid, may_number boolean)
   returns table (last bigint, mark uuid, is_last boolean)
-  language plpgsql security definer ${OWN_PATH} as $$
+  language plpgsql security definer ${OWN_PATH} ${ONE_PLAN} as $$
   declare
-    own state; fresh bigint[]; oldest xid8; found_ids bigint[]; taken bigint[]; spans int8multirange;
+    own state; fresh bigint[]; oldest xid8; found_ids bigint[]; cut bigint; taken bigint[]; spans int8multirange;
   begin
     select * into own from state;
     if own.place is distinct from place() or recorded > own.numbered or (recorded_mark is not null
@@ -53,12 +65,13 @@ export const NUMBERING = `
       update holes set horizon = pg_current_xact_id() where batch = any(fresh) and horizon is null;
       oldest := pg_snapshot_xmin(pg_current_snapshot());
       found_ids := array(select waiting(${BATCH_EVENTS_MAX}));
-      taken := array(select id from (
-        select id, sum(size) over (order by id) - size as earlier from unnest(found_ids) as found_id,
-          lateral (select id, coalesce(octet_length(notice) + 1000, 0) as size from events where id = found_id limit 1) as e
-      ) as sized where earlier < ${BATCH_NOTICE_BYTES_MAX} order by id);
+      cut := (select min(id) from (
+        select id, sum(octet_length(notice) + 1000) over (order by id) as size from unnest(id_spans(found_ids)) as span,
+          lateral (select id, notice from events where id >= lower(span) and id < upper(span) and notice is not null offset 0) as e
+      ) as sized where size >= ${BATCH_NOTICE_BYTES_MAX});
+      taken := coalesce(found_ids[:array_position(found_ids, cut)], found_ids);
       if taken <> '{}' then
-        spans := (select range_agg(int8range(id, id + 1)) from unnest(taken) as id);
+        spans := id_spans(taken);
         update holes set ids = ids - spans where ids && spans;
         update state set numbered = numbered + cardinality(taken), high = greatest(high, upper(spans) - 1);
         insert into batches (last, ids) values (recorded + cardinality(taken), taken);

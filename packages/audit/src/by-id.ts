@@ -1,0 +1,79 @@
+/**
+ * Reads events by their ids. The relay does so for each event, so the database does as little as it
+ * can: it walks its index once for each span of ids, and prints once what events have in common.
+ */
+import type { Query } from "./database.js";
+import { COLUMNS, type Stored } from "./event.js";
+import { BATCH_EVENTS_MAX } from "./limits.js";
+import { spansOf } from "./log.js";
+
+/** The events of one query have about this size at most, unless it returns only one. */
+const READ_BYTES_MAX = 8_000_000;
+const SMALL_BYTES_MAX = READ_BYTES_MAX / BATCH_EVENTS_MAX;
+const BYTES = "coalesce(e.bytes, octet_length(e.event), 0)";
+/** These differ from one event to the next. */
+const OWN = ["id", "salt", "at", "tx", "from", "to", "who", "person", "formerPerson"] as const;
+const SHARED = Object.entries(COLUMNS).filter(([name]) => !OWN.some((own) => own === name));
+/** The order and the limit keep the planner to the index, whatever the statistics say. */
+const EVENTS = `unnest($1::bigint[], $2::bigint[]) as span (low, high),
+  lateral (select * from events where id between low and high order by id limit ${BATCH_EVENTS_MAX}) as e`;
+const GROUPS = `select array[${SHARED.map(([, sql]) => `${sql}::text`)}] as shared,
+    ${OWN.map((name) => `array_agg(${COLUMNS[name]}::text) as "${name}"`)}, json_agg(e.before) as before, json_agg(e.after) as after
+  from ${EVENTS} where (${BYTES} > $3::int) is not true
+  group by ${SHARED.map(([, sql]) => /\be\.\w+/.exec(sql))}`;
+
+type Texts = readonly (string | null)[];
+type Group = Record<"shared" | (typeof OWN)[number], Texts> & Record<"before" | "after", readonly (Texts | null)[]>;
+/** The place of each event in its group, by its id. */
+type Places = Map<number | null, readonly [Group, number]>;
+
+/** A lost event has no id. */
+interface Wanted {
+  readonly number: number;
+  readonly id: number | null;
+}
+
+/** Yields one event for each of up to 1,000, in their order and in groups of a bounded size. */
+export async function* readById(query: Query, wanted: readonly Wanted[]): AsyncGenerator<readonly Stored[], void> {
+  const small = await read(query, wanted, SMALL_BYTES_MAX);
+  const others = wanted.filter(({ id }) => !small.has(id));
+  const sizes = await select<{ id: number | null; bytes: number }>(
+    query,
+    `select id, ${BYTES} as bytes from ${EVENTS}`,
+    others,
+  );
+  const bytesOf = new Map(sizes.map(({ id, bytes }) => [id, bytes]));
+  let [start, bytes] = [0, 0];
+  for (const [index, { id }] of wanted.entries()) {
+    bytes += bytesOf.get(id) ?? 0;
+    if (bytes < READ_BYTES_MAX && index < wanted.length - 1) continue;
+    const part = wanted.slice(start, index + 1);
+    const large = await read(
+      query,
+      part.filter((each) => bytesOf.has(each.id)),
+      null,
+    );
+    yield part.map((each) => eventOf(each.number, small.get(each.id) ?? large.get(each.id)));
+    [start, bytes] = [index + 1, 0];
+  }
+}
+
+async function read(query: Query, wanted: readonly Wanted[], bytesMax: number | null): Promise<Places> {
+  const places: Places = new Map();
+  for (const group of await select<Group>(query, GROUPS, wanted, bytesMax))
+    for (const [index, id] of group.id.entries()) places.set(Number(id), [group, index]);
+  return places;
+}
+
+async function select<Row>(query: Query, sql: string, wanted: readonly Wanted[], ...values: unknown[]) {
+  const spans = spansOf(wanted.flatMap(({ id }) => id ?? []).sort((a, b) => a - b));
+  if (spans.length === 0) return [];
+  return query<Row>(sql, `{${spans.map(([low]) => low)}}`, `{${spans.map(([, high]) => high)}}`, ...values);
+}
+
+function eventOf(number: number, [group, index = 0]: readonly [Group?, number?] = []): Stored {
+  const event: Record<string, unknown> = { number };
+  for (const name of [...OWN, "before", "after"] as const) event[name] = group?.[name][index] ?? null;
+  for (const [place, [name]] of SHARED.entries()) event[name] = group?.shared[place] ?? null;
+  return event as Stored; // It has each name of COLUMNS.
+}
