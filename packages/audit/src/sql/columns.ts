@@ -59,7 +59,8 @@ export const COLUMNS = `
 
   -- It is declared immutable, so a trigger asks only when it plans. PostgreSQL plans again after
   -- each change of a table that a constant names.
-  create function sealane_audit.shape(rel regclass) returns text language plpgsql immutable as $$
+  create function sealane_audit.shape(rel regclass) returns text language plpgsql immutable
+  set quote_all_identifiers = off as $$
   begin
     return (select rel::text || string_agg(a::text, '' order by attnum) from attributes(rel) as a);
   end $$;
@@ -117,12 +118,14 @@ export const COLUMNS = `
 
   -- The owner of a type can give it a cast to JSON, which would run with the rights of the log. So
   -- such a value is only printed.
-  create function sealane_audit.value_sql(ref text, type oid) returns text language sql stable as $$
-    select format(case
-      when type in ('bytea'::regtype, 'text'::regtype, 'varchar'::regtype)
-        then 'case when octet_length(%1$s) > ${ROW_BYTES_MAX} then digest_of(%1$s) else to_json(%1$s)::text end'
+  create function sealane_audit.json_sql(ref text, type oid) returns text language sql stable as $$
+    select format(case when type = any('{bool,int2,int4,int8}'::regtype[]) then '%s::text'
       when builtin(type) is not null then 'to_json(%s)::text'
       else 'case when num_nulls(%1$s) = 0 then to_json(concat(%1$s))::text end' end, ref)
+  $$;
+  create function sealane_audit.value_sql(ref text, type oid) returns text language sql stable as $$
+    select format(case when type = any('{bytea,text,varchar}'::regtype[])
+      then 'case when octet_length(%1$s) > ${ROW_BYTES_MAX} then digest_of(%1$s) else %2$s end' else '%2$s' end, ref, json_sql(ref, type))
   $$;
   -- It names no omitted column, so PostgreSQL never reads one.
   create function sealane_audit.row_sql(s jsonb, source text) returns text language sql stable as $$
@@ -131,10 +134,16 @@ export const COLUMNS = `
     from generate_series(1, (s->>'top')::int) as n left join logged_in(s) on slot = n
   $$;
   -- A tag stands for the key of a row, and tells an auditor nothing about it.
-  create function sealane_audit.tag_sql(s jsonb, vals text) returns text language sql stable as $$
-    select format('case when %s is not null then substr(sha256(convert_to(%L || %s::text, ''SQL_ASCII'')), 1, 12) end',
-      vals, s->>'secret', coalesce('array[' || string_agg(format('%s[%s]', vals, slot), ', ' order by n) || ']', vals))
+  create function sealane_audit.hash_sql(secret text, key text) returns text language sql stable as $$
+    select format('substr(sha256(convert_to(%s || %s::text, %L)), 1, 12)', secret, key, 'SQL_ASCII')
+  $$;
+  create function sealane_audit.keyed_tag_sql(s jsonb, vals text, secret text) returns text language sql stable as $$
+    select format('case when %s is not null then %s end',
+      vals, hash_sql(secret, coalesce('array[' || string_agg(format('%s[%s]', vals, slot), ', ' order by n) || ']', vals)))
     from unnest(key_in(s)) with ordinality as key (slot, n)
+  $$;
+  create function sealane_audit.tag_sql(s jsonb, vals text) returns text language sql stable as $$
+    select keyed_tag_sql(s, vals, quote_literal(s->>'secret'))
   $$;
   create function sealane_audit.person_sql(s jsonb, source text) returns text language sql stable as $$
     select coalesce((

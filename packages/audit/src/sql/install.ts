@@ -5,6 +5,7 @@ import { COMPARING, COMPARING_RIGHTS, COMPARING_TABLES } from "./comparing.js";
 import { FINDING } from "./finding.js";
 import { FORGETTING } from "./forgetting.js";
 import { INDEX_RIGHTS, INDEX_TABLES, INDEXING } from "./indexing.js";
+import { MASK_KEY } from "./masking.js";
 import { MENDING } from "./mending.js";
 import { NOTING } from "./noting.js";
 import { NUMBERING } from "./numbering.js";
@@ -91,6 +92,7 @@ begin
     insert into state (version) values (${SCHEMA_VERSION}); ${REVOKE}
   end if;
   ${INDEX_RIGHTS}
+  ${MASK_KEY}
   ${GRANT}
   ${COMPARING_RIGHTS}
   perform set_config(name, value, true) from unnest(names, earlier) as setting (name, value);

@@ -6,9 +6,13 @@
  * no longer fits. It then takes a slow way that reads the columns anew, until it is written again.
  */
 import { ROW_BYTES_MAX } from "../limits.js";
-import { OWN_PATH, PRINTING, SHORT_WAITS } from "./settings.js";
+import { MASKING } from "./masking.js";
+import { OWN_PATH, PATH, PRINTING, SHORT_WAITS } from "./settings.js";
+import { SMALL_ROWS } from "./small-rows.js";
 
-export const NOTING = `
+export const NOTING = `${MASKING}
+${SMALL_ROWS}
+
   create function sealane_audit.iso(moment timestamptz) returns text language sql stable as $$
     select to_char(moment at time zone 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')
   $$;
@@ -54,9 +58,10 @@ export const NOTING = `
   exception when others then return false; -- Row-level security or a foreign table hides it.
   end $$;
 
-  create function sealane_audit.is_below(part regclass, rel oid) returns boolean language sql stable as $$
-    select part = rel or exists (select from pg_partition_ancestors(part) as above where above = rel)
-  $$;
+  create function sealane_audit.is_below(part regclass, rel oid) returns boolean language plpgsql stable as $$
+  begin
+    return part = rel or exists (select from pg_partition_ancestors(part) as above where above = rel);
+  end $$;
 
   create function sealane_audit.note_slowly(
     which int, s jsonb, part regclass, op text, old_row anyelement, new_row anyelement, is_overtaken boolean
@@ -87,7 +92,7 @@ export const NOTING = `
       exception when others then null; -- The relay tries again.
       end;
     end if;
-    s := resolve(rel, s);
+    s := resolve(rel, with_secret(which, s));
     execute format('select bounded(was), bounded(becomes), %s, %s, array[%s, %s]
         from (select case when $3 <> ''insert'' then %s end as was, case when $3 <> ''delete'' then %s end as becomes offset 0) as r',
         tag_sql(s, 'was'), tag_sql(s, 'becomes'), person_sql(s, '($2)'), person_sql(s, '($1)'), row_sql(s, '($1)'), row_sql(s, '($2)'))
@@ -107,9 +112,10 @@ export const NOTING = `
     select format($source$-- %2$s
       declare
         was text[]; becomes text[]; was_tag bytea; becomes_tag bytea; named text[]; is_overtaken boolean;
-      begin
+        small_tag bytea; theirs bigint;
+      begin %4$s
         begin
-          if tg_level = 'ROW' and shape(%3$L::regclass) = %4$L and (tg_relid = %3$L or is_below(tg_relid, %3$L)) then
+          if tg_level = 'ROW' and %3$s then
             if tg_op <> 'DELETE' then becomes := %7$s; becomes_tag := %8$s; end if;
             if tg_op <> 'INSERT' then was := %5$s; was_tag := case when %13$s then becomes_tag else %6$s end; end if;
             %9$s
@@ -131,13 +137,20 @@ export const NOTING = `
         end;
         return null;
       end $source$,
-      which, s - 'references', s->>'oid', shape((s->>'oid')::oid),
-      row_sql(s, 'old'), tag_sql(s, 'was'), row_sql(s, 'new'), tag_sql(s, 'becomes'),
+      which, s - 'references' - 'secret' || jsonb_build_object('masked', masked(s->>'secret')),
+      fits, small_rows_source(which, s, fits, secret),
+      row_sql(s, 'old'), keyed_tag_sql(s, 'was', secret), row_sql(s, 'new'), keyed_tag_sql(s, 'becomes', secret),
       case when has_person then format('named := array[%s, %s];', person_sql(s, 'new'), person_sql(s, 'old')) end,
       s->>'table', layout_of(s), s->>'kind',
       coalesce((select string_agg(format('was[%1$s] = becomes[%1$s]', slot), ' and ') from unnest(key_in(s)) as slot), 'false'),
       case when has_person then 'named, named <> array[null, null]' else 'null, null' end)
-    from (select exists (select from columns_in(s) where person)) as facts (has_person)
+    from (
+      select exists (select from columns_in(s) where person), format('unmasked(%s, %L)', which, masked(s->>'secret')),
+        -- A write to a foreign partition gives the transaction no id, and its event needs one first.
+        format('shape(%1$L::regclass) = %2$L and ' || case (select relkind from pg_class where oid = (s->>'oid')::oid)
+          when 'r' then 'tg_relid = %1$L' else 'is_below(tg_relid, %1$L) and pg_current_xact_id() is not null' end,
+          s->>'oid', shape((s->>'oid')::oid))
+    ) as facts (has_person, secret, fits)
   $$;
 
   -- It runs with the rights of its owner, so those who write to a table need none to the log. They
@@ -145,11 +158,12 @@ export const NOTING = `
   create function sealane_audit.write_function(which int, s jsonb, source text) returns void language plpgsql as $$
   declare
     -- Each setting costs time, and JSON has one form for these types.
-    is_plain boolean := not exists (select from columns_in(s) where (person or not omit) and not (
+    others oid[] := array(select distinct case when not person then type end from columns_in(s) where (person or not omit) and not (
       type = any('{bool,int2,int4,int8,numeric,text,varchar,bpchar,uuid,json,jsonb}'::regtype[])
       or (not person and type = any('{date,timestamp}'::regtype[]))));
   begin
     execute format('create or replace function sealane_audit.note_%s() returns trigger language plpgsql security definer %s as %L',
-      which, case when is_plain then '${OWN_PATH}' else '${PRINTING}' end, source);
+      which, case others when '{}' then '${PATH}' when array['timestamptz'::regtype::oid] then '${PATH} set timezone = utc'
+        else '${PRINTING}' end, source);
     execute format('grant execute on function sealane_audit.note_%s to public', which);
   end $$;`;

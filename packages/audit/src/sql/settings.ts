@@ -1,7 +1,9 @@
 /** The settings under which the functions of the log run, whatever their caller has chosen. */
 
+export const PATH = "set search_path = pg_catalog, sealane_audit, pg_temp";
+
 /** Functions without this clause are helpers, and have the path of their caller. */
-export const OWN_PATH = "set search_path = pg_catalog, sealane_audit, pg_temp set quote_all_identifiers = off";
+export const OWN_PATH = `${PATH} set quote_all_identifiers = off`;
 
 /** Each setting that changes how PostgreSQL prints a value. */
 export const PRINTING = `${OWN_PATH} set extra_float_digits = 3 set datestyle = iso set intervalstyle = postgres

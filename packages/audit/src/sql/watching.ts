@@ -24,7 +24,7 @@ export const WATCHING = `
       from events as own where erased is not null and number is not null;
     -- A dump of the schema alone has the functions of the tables, but no rows.
     insert into tables (id, settings)
-      select substr(proname, 6)::int, substr(split_part(prosrc, chr(10), 1), 4)::jsonb from pg_proc
+      select substr(proname, 6)::int, with_secret(substr(proname, 6)::int, substr(split_part(prosrc, chr(10), 1), 4)::jsonb) from pg_proc
       where pronamespace = 'sealane_audit'::regnamespace and proname ~ '^note_[0-9]+$';
     top := (select max(id) from tables);
     if top is not null then perform setval(pg_get_serial_sequence('sealane_audit.tables', 'id'), top); end if;
