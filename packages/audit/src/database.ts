@@ -1,5 +1,6 @@
 /** What the audit log needs of a client for PostgreSQL, and how it stays out of transactions. */
 import { setTimeout as delay } from "node:timers/promises";
+import { queryUntil } from "@sealane/client/internal";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { AuditError } from "./errors.js";
 
@@ -26,7 +27,7 @@ export function literal(text: string): string {
 /** Runs a statement as it is, in the caller's transaction if there is one. */
 export function queryWithin(database: Database, timeoutMs: number): Query {
   return async <Row>(sql: string, ...values: unknown[]) =>
-    (await within(database.query(sql, values), timeoutMs)).rows as Row[]; // as the SQL says
+    (await within((late) => queryUntil(database, sql, values, late), timeoutMs)).rows as Row[]; // as the SQL says
 }
 
 /**
@@ -41,9 +42,11 @@ export function queryAlone(database: Database, timeoutMs: number): Query {
       values.map((each) => (each && typeof each === "object" ? JSON.stringify(each) : each)),
     );
     for (; performance.now() < deadline; await delay(RETRY_MS)) {
-      const answer = await within(callAlone(database, sql, given), timeoutMs).catch((error: unknown) => {
-        if (errorCode(error) !== IN_FAILED_TRANSACTION) throw error;
-      });
+      const answer = await within((late) => callAlone(database, sql, given, late), timeoutMs).catch(
+        (error: unknown) => {
+          if (errorCode(error) !== IN_FAILED_TRANSACTION) throw error;
+        },
+      );
       if (typeof answer === "string") return JSON.parse(answer.startsWith("[") ? answer : textOf(answer)) as Row[];
     }
     throw new AuditError(
@@ -56,8 +59,8 @@ export function queryAlone(database: Database, timeoutMs: number): Query {
 /** The last call on each single connection. `pg` warns of a queue with more than one statement. */
 const turns = new WeakMap<Database, Promise<unknown>>();
 
-async function callAlone(database: Database, sql: string, given: string): Promise<unknown> {
-  const call = async () => fieldsOf((await database.query(ALONE, [sql, given])).rows[0]).answer;
+async function callAlone(database: Database, sql: string, given: string, late: AbortSignal): Promise<unknown> {
+  const call = async () => fieldsOf((await queryUntil(database, ALONE, [sql, given], late)).rows[0]).answer;
   if ("idleCount" in database) return call(); // A pool lends no connection that is in a transaction.
   // Both are sent at once, so no statement of the application comes between them.
   const both = async () => (await Promise.all([database.query(PROBE, []), call()]))[1];
@@ -67,15 +70,16 @@ async function callAlone(database: Database, sql: string, given: string): Promis
 }
 
 /** A statement that is given up may still complete. */
-async function within<T>(work: Promise<T>, timeoutMs: number): Promise<T> {
+async function within<T>(work: (late: AbortSignal) => Promise<T>, timeoutMs: number): Promise<T> {
+  const givenUp = new AbortController();
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(
-      () => reject(new AuditError("timeout", `the database has not answered in ${timeoutMs} ms`)),
-      timeoutMs,
-    );
+    timer = setTimeout(() => {
+      givenUp.abort(new AuditError("timeout", `the database has not answered in ${timeoutMs} ms`));
+      reject(givenUp.signal.reason);
+    }, timeoutMs);
   });
-  return Promise.race([work, late]).finally(() => clearTimeout(timer));
+  return Promise.race([work(givenUp.signal), late]).finally(() => clearTimeout(timer));
 }
 
 /** A database in SQL_ASCII may hold any bytes. One that is no UTF-8 counts as Latin-1. */

@@ -42,8 +42,8 @@ export async function launch(all: Running[], ready: RegExp, file: string, args: 
   return running;
 }
 
-/** It listens only on a socket in its directory. @returns That directory. */
-export async function startPostgres(all: Running[], parent: string): Promise<string> {
+/** By default it listens only on a socket in its directory. @returns That directory. */
+export async function startPostgres(all: Running[], parent: string, settings: readonly string[] = []): Promise<string> {
   const dir = join(parent, "postgres");
   await mkdir(dir);
   // The server refuses to run as root.
@@ -54,6 +54,7 @@ export async function startPostgres(all: Running[], parent: string): Promise<str
   const init = ["-D", dir, "-U", "owner", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync"];
   execFileSync(join(POSTGRES, "initdb"), init, options);
   const args = ["-D", dir, "-k", dir, "-c", "listen_addresses=", "-c", "wal_level=logical", "-c", "fsync=off"];
+  args.push(...settings.flatMap((setting) => ["-c", setting]));
   await launch(all, /ready to accept/, join(POSTGRES, "postgres"), args, options);
   return dir;
 }

@@ -98,7 +98,7 @@ export function runRelay(io: Io, flags: AuditFlags & { readonly monitor?: Listen
   const repeats = new Repeats(io);
   const onError = (error: unknown) => repeats.warn(failureText(error));
   const { monitor: listen, json } = flags;
-  return untilStopped(io, (stopped) => {
+  return untilStopped(io, (stopped, stopping) => {
     async function work(audit: Audit): Promise<void> {
       const { log } = await audit.status();
       const monitor =
@@ -113,7 +113,7 @@ export function runRelay(io: Io, flags: AuditFlags & { readonly monitor?: Listen
       await stopped;
       monitor?.stop();
     }
-    return withAudit(io, flags, work, { relay: true, onError });
+    return withAudit(io, { ...flags, stopping }, work, { relay: true, onError });
   });
 }
 

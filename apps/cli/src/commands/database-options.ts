@@ -4,6 +4,8 @@ import { Option } from "commander";
 export interface DatabaseFlags {
   readonly database?: string;
   readonly timeout: number;
+  /** This is no flag. Soon after it aborts, each connection is closed. */
+  readonly stopping?: AbortSignal;
 }
 
 export function databaseOption(): Option {

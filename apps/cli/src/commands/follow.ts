@@ -73,7 +73,7 @@ async function follow(io: Io, flags: FollowFlags): Promise<void> {
         await followToWebhook(client, { ...options, ...hook, secret });
       } else {
         const { withDatabase } = await import("../database.js");
-        await withDatabase(io, flags, (database) =>
+        await withDatabase(io, { ...flags, stopping: signal }, (database) =>
           followToTable(client, { ...options, database, table: table ?? "" }),
         );
       }

@@ -9,6 +9,7 @@ import { fieldsOf, parseTxId } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { malformed } from "../errors.js";
 import { type AnyClient, Follower, type FollowOptions } from "./follower.js";
+import { queryUntil } from "./pool.js";
 import type { FollowedTransaction } from "./source.js";
 import { DeliveryError, reasonOf, type Target, type Within } from "./target.js";
 
@@ -114,9 +115,9 @@ class Table implements Target {
 
   /** The signal does not end the wait, because nothing can take a statement back. */
   #query(text: string, values: (string | null)[] = []): Promise<readonly unknown[]> {
-    const run = async (): Promise<readonly unknown[]> => {
+    const run = async (late: AbortSignal): Promise<readonly unknown[]> => {
       try {
-        return (await this.#database.query(text, values)).rows;
+        return (await queryUntil(this.#database, text, values, late)).rows;
       } catch (error) {
         const { code, message } = fieldsOf(error);
         if (typeof code !== "string" || !SQLSTATE.test(code))
