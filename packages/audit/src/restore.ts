@@ -3,16 +3,16 @@
 import type { Span } from "@sealane/receipt/audit";
 import { errorCode } from "@sealane/wire";
 import { HAS_CONTENT } from "./claims.js";
-import { compare, recorded } from "./compare.js";
-import { seal } from "./event.js";
 import { strip } from "./forget.js";
 import { hasIndex, indexAll } from "./indexer.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
-import { groupsOf, headOf, type Note, type OpenLog, signed, spansOf } from "./log.js";
+import { groupsOf, headOf, type Note, type OpenLog, signed } from "./log.js";
 import { take } from "./relay.js";
 import type { DryRun, TableCount } from "./removal.js";
 import { search } from "./search.js";
-import { type Found, numberedIn, storedAt } from "./stored.js";
+import { matchesIn, type Plan, planOf } from "./restore-plan.js";
+import { isMigrated } from "./status.js";
+import { type Found, numberedIn } from "./stored.js";
 import { type Decisions, readDecisions, type Undone, undoneIn } from "./undone.js";
 
 /** The optional lists are there only if they are not empty. */
@@ -24,15 +24,6 @@ export interface Restored {
   readonly erasedAgainIn?: readonly TableCount[];
   /** Decisions that the log cannot repeat. `erase` and `expire` refuse until somebody does. */
   readonly undone?: readonly Undone[];
-}
-
-/** How the events of a copy relate to those of the ledger. */
-interface Plan {
-  /** Up to this number they are the same. */
-  readonly agreed: number;
-  /** The id of each later event that the copy has, by its number. */
-  readonly matched: Readonly<Record<number, number>>;
-  readonly lost: readonly Span[];
 }
 
 /** It may run again after an interruption. */
@@ -47,13 +38,14 @@ export async function declareRestore(log: OpenLog, options: Note & DryRun): Prom
       return planOf(log, until);
     },
   );
-  const { agreed = await numberedIn(query), matched = {}, lost = [] } = plan ?? {};
+  const { agreed = await numberedIn(query), matched = [], lost = [] } = plan ?? {};
   const isReal = options.dryRun !== true;
   if (plan !== undefined && isReal) {
     // The original may still be running. Then it wins, and the next batch here is refused.
     const notices = lost.length === 0 ? [[]] : [...groupsOf(lost, BATCH_EVENTS_MAX)];
     const sql = "select restore($1::bigint, $2::bigint, $3::uuid, $4::jsonb, $5::jsonb, $6, $7)";
-    await slowQuery(sql, Math.min(agreed, head.count), head.count, head.mark, matched, notices, ...signed(options));
+    const given = (await isMigrated(query)) ? matched : Object.fromEntries([...matchesIn(matched)].flat());
+    await slowQuery(sql, Math.min(agreed, head.count), head.count, head.mark, given, notices, ...signed(options));
   }
   const decisions = await readDecisions(log, until);
   const erasedAgainIn = await forgetAgain(log, decisions, { agreed, matched, lost }, isReal);
@@ -69,34 +61,6 @@ export async function declareRestore(log: OpenLog, options: Note & DryRun): Prom
   };
 }
 
-/**
- * A dump may have events that got their numbers only later. They must get the same ones, or an
- * erased event would be sent again as a new one.
- */
-async function planOf(log: OpenLog, until: Date): Promise<Plan> {
-  let agreed = { number: 0, time: 0 };
-  for await (const each of compare(log, { since: new Date(0), until }))
-    if (!("page" in each) && each.sealed) agreed = each;
-
-  const candidates = await log.slowQuery<{ id: number; number: number }>(
-    `select id, id as number from events as e where not exists (select from numbered(1, $1::bigint) as n where n.id = e.id) order by 1`,
-    agreed.number,
-  );
-  const ids = new Map<string | undefined, number>();
-  for await (const events of storedAt(log.query, candidates))
-    for (const each of events) ids.set(seal(each)?.digest, each.number);
-
-  const matched: Record<number, number> = {};
-  const lost: [number, number][] = [];
-  for await (const each of recorded(log, { since: new Date(agreed.time), until })) {
-    if ("page" in each || each.number <= agreed.number) continue;
-    const id = ids.get(each.digest);
-    if (id === undefined) spansOf([each.number], lost);
-    else matched[each.number] = id;
-  }
-  return { agreed: agreed.number, matched, lost };
-}
-
 /** Repeats each erasure and expiry that the ledger knows. */
 async function forgetAgain(log: OpenLog, decisions: Decisions, plan: Plan, isReal: boolean): Promise<TableCount[]> {
   type Row = Found & { depth: number | null; table: string | null };
@@ -106,10 +70,10 @@ async function forgetAgain(log: OpenLog, decisions: Decisions, plan: Plan, isRea
   };
   async function* withContent(): AsyncGenerator<readonly Row[]> {
     yield* search<Row>(log.query, plan.agreed, sql);
-    for (const pairs of groupsOf(Object.entries(plan.matched), BATCH_EVENTS_MAX))
+    for (const pairs of matchesIn(plan.matched))
       yield await log.query<Row>(
-        `select (pair->>0)::bigint as number, e.id, ${sql.columns} from json_array_elements($1::json) as pair
-         join events as e on e.id = (pair->>1)::bigint where ${sql.where} order by 1`,
+        `select (pair->>0)::bigint as number, e.id, ${sql.columns} from json_array_elements($1::json) as pair,
+         lateral (select * from events where id = (pair->>1)::bigint limit 1) as e where ${sql.where} order by 1`,
         pairs,
       );
   }

@@ -97,7 +97,7 @@ export const NUMBERING = `
   $$;
 
   -- The ledger's events up to "agreed" are this database's too. Its later ones are the given events
-  -- of this database, or are lost.
+  -- of this database, or are lost. They are given in runs, or by release 0.4.0 as an object.
   create function sealane_audit.restore(
     agreed bigint, recorded bigint, recorded_mark uuid, matched jsonb, lost jsonb, actor text, more text
   ) returns void language plpgsql as $$
@@ -109,8 +109,14 @@ export const NUMBERING = `
     straddling := array(select id from numbered((select coalesce(max(last), 0) + 1 from batches where last <= agreed), agreed) order by number);
     delete from batches where last > agreed;
     if straddling <> '{}' then insert into batches (last, ids) values (agreed, straddling); end if;
-    insert into batches (last, ids) select max(n), array_agg((matched->>n::text)::bigint order by n)
-      from generate_series(agreed + 1, recorded) as n group by (n - 1) / ${BATCH_EVENTS_MAX};
+    insert into batches (last, ids) select max(n), array_agg(id order by n) from (
+      select n, max(id) as id from (
+        select n, (matched->>n::text)::bigint from generate_series(agreed + 1, recorded) as n
+        union all select number + step, id + step
+        from jsonb_to_recordset(case jsonb_typeof(matched) when 'array' then matched end) as run (number bigint, id bigint, count int),
+          generate_series(0, count - 1) as step where number + step <= recorded
+      ) as pairs (n, id) group by n
+    ) as own group by (n - 1) / ${BATCH_EVENTS_MAX};
     update batches set mark = coalesce(recorded_mark, mark) where last = recorded;
     update state set place = place();
     perform renumbered();
