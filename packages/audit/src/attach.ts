@@ -21,6 +21,7 @@ import { INSTALL, VERSION_FOUND } from "./sql/install.js";
 import { SCHEMA_VERSION } from "./sql/tables.js";
 import { TRIES } from "./sql/watching.js";
 import { tablesOf, withKinds } from "./status.js";
+import { oidOf, tableSql } from "./table-names.js";
 import { mend } from "./upkeep.js";
 
 /** With an older snapshot, the loser of two installations gets one of these. */
@@ -98,7 +99,9 @@ export function attachSql(settings: AuditSettings): string {
   const { name, tables = {} } = settings;
   const calls = [
     `begin_log(${name === undefined ? "null" : literal(name)})`,
-    ...Object.entries(tables).map(([table, watched]) => `watch(${literal(table)}, ${literal(wishesOf(watched))})`),
+    ...Object.entries(tables).map(
+      ([table, watched]) => `watch(${tableSql(table, true)}, ${literal(wishesOf(watched))})`,
+    ),
     ...rolesOf(settings).map(([role, mayRelay]) => `allow(${literal(role)}, ${mayRelay})`),
   ];
   return [INSTALL, ...calls.map((call) => `select sealane_audit.${call}`), ""].join(";\n");
@@ -170,9 +173,9 @@ async function apply(plainQuery: Query, query: Query, settings: AuditSettings): 
   const isChosen = (await isOwner(query)) ? "is_chosen($1::oid, $2::jsonb)" : "true";
   const sql = `select case when is_met($1::oid, $2::jsonb) then ${isChosen} end as is_met`;
   for (const [table, watched] of Object.entries(settings.tables ?? {})) {
-    const [found] = await plainQuery<{ oid: string }>("select $1::text::regclass::oid::text as oid", table);
-    const [row] = await query<{ is_met: boolean }>(sql, found?.oid, wishesOf(watched));
-    if (row?.is_met !== true) due.push([found?.oid, wishesOf(watched)]);
+    const oid = await oidOf(plainQuery, table);
+    const [row] = await query<{ is_met: boolean }>(sql, oid, wishesOf(watched));
+    if (row?.is_met !== true) due.push([oid, wishesOf(watched)]);
   }
   for (const [role, mayRelay] of rolesOf(settings)) await query("select allow($1, $2::boolean)", role, mayRelay);
   for (const [oid, wishes] of due) await query("select watch($1::oid, $2::jsonb, $3::int)", oid, wishes, TRIES);

@@ -2,6 +2,7 @@
 import { errorCode, safeText } from "@sealane/wire";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
+import { bareOf, hintOf, tableSql } from "./table-names.js";
 
 /** The value of the primary key, or its values in their order. */
 export type Key = string | number | bigint | readonly (string | number | bigint)[];
@@ -15,21 +16,26 @@ export interface Subject {
 
 /** A table that is gone or was renamed is found by its earlier name too. */
 export async function findTable(query: Query, plainQuery: Query, name: string): Promise<Subject> {
-  const [own] = await plainQuery<{ oid: string | null }>(
-    "select pg_catalog.to_regclass($1)::oid::text as oid",
-    name,
-  ).catch((error: unknown) => {
-    if (errorCode(error) === "42501") return []; // A relay needs no rights to the schema.
-    throw error;
-  });
+  const [own] = await plainQuery<{ oid: string | null }>(`select ${tableSql(name, false)}::oid::text as oid`).catch(
+    (error: unknown) => {
+      if (errorCode(error) === "42501") return []; // A relay needs no rights to the schema.
+      throw error;
+    },
+  );
   const [found] = await query<Subject>(
     `select id, settings->>'table' as table, ended is null as "isWatched" from tables as t
-     where relation_of(t) = $1::oid or names && array[$2, 'public.' || $2] order by relation_of(t) = $1::oid is not true, id desc limit 1`,
+     where relation_of(t) = $1::oid or names && array[$2, 'public.' || $2]
+       or ($1 is null and exists (select from unnest(names) as own where array_to_string(parse_ident(own), '.') in ($2, 'public.' || $2)))
+     order by relation_of(t) = $1::oid is not true, id desc limit 1`,
     own?.oid ?? null,
     name,
   );
-  if (found === undefined) throw new AuditError("not-watched", `the log has never watched a table "${safeText(name)}"`);
-  return found;
+  if (found !== undefined) return found;
+  const similar = await query<{ name: string }>(
+    "select distinct name from tables, unnest(names) as name where lower((parse_ident(name))[2]) = lower($1) order by 1 limit 3",
+    bareOf(name),
+  );
+  throw new AuditError("not-watched", `the log has never watched a table "${safeText(name)}"${hintOf(similar)}`);
 }
 
 /** In base64. */
