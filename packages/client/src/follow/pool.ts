@@ -45,6 +45,11 @@ export async function queryUntil<Value, Result>(
     lent.off?.("error", ignore);
     // A session that waits for a lock does not see its client go. Such sessions would pile up.
     if (signal.aborted && sql !== CANCEL)
-      queryUntil(database, CANCEL, [`${lent.processID}`, sql], AbortSignal.timeout(CANCEL_MS_MAX)).catch(ignore);
+      queryUntil<Value | string, Result>(
+        database,
+        CANCEL,
+        [`${lent.processID}`, sql],
+        AbortSignal.timeout(CANCEL_MS_MAX),
+      ).catch(ignore);
   }
 }
