@@ -5,9 +5,8 @@ import type { ListedEvent } from "@sealane/verify/internal";
 import { equalBytes, utf8 } from "@sealane/wire";
 import { isWhole, type Sealed, type Stored, seal } from "./event.js";
 import { isRemoved } from "./indexed.js";
-import { BATCH_EVENTS_MAX } from "./limits.js";
 import { headOf, type OpenLog } from "./log.js";
-import { type Found, storedAt, storedFrom } from "./stored.js";
+import { storedFrom, storedWith } from "./stored.js";
 
 export interface Period {
   readonly since: Date;
@@ -61,18 +60,14 @@ export async function* compare(log: OpenLog, period: Period): AsyncGenerator<Exp
 
 /** Like `compare`, for events that the index has listed. It reads no others. */
 export async function* compareListed({ query }: OpenLog, listed: readonly ListedEvent[]): AsyncGenerator<Compared> {
-  for (let at = 0; at < listed.length; ) {
-    const first = listed[at]?.number ?? 0;
-    const near = listed.slice(at, at + BATCH_EVENTS_MAX).filter(({ number }) => number < first + BATCH_EVENTS_MAX);
-    const all = await query<Found>("select * from numbered($1::bigint, $2::bigint)", first, near.at(-1)?.number);
-    const ids = new Map(all.map(({ number, id }) => [number, id]));
-    // No event has the id 0.
-    const found = near.map(({ number }) => ({ number, id: ids.get(number) ?? 0 }));
-    for await (const events of storedAt(query, found)) {
-      for (const [index, { number, digest, batch }] of listed.slice(at, at + events.length).entries())
-        yield compared({ number, digest, time: batch.time }, events[index]);
-      at += events.length;
-    }
+  let at = 0;
+  for await (const events of storedWith(
+    query,
+    listed.map(({ number }) => number),
+  )) {
+    for (const [index, { number, digest, batch }] of listed.slice(at, at + events.length).entries())
+      yield compared({ number, digest, time: batch.time }, events[index]);
+    at += events.length;
   }
 }
 

@@ -3,7 +3,7 @@ import { readById } from "./by-id.js";
 import type { Query } from "./database.js";
 import type { Stored } from "./event.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
-import { groupsOf } from "./log.js";
+import { groupsOf, spansOf } from "./log.js";
 
 /** Yields one event for each number from `first` to `last`, or until the log ends. */
 export async function* storedFrom(query: Query, first: number, last: number): AsyncGenerator<Stored, void> {
@@ -31,6 +31,27 @@ export interface Found {
 /** Yields these events in their order, and in groups that are small enough for one statement. */
 export async function* storedAt(query: Query, found: readonly Found[]): AsyncGenerator<readonly Stored[], void> {
   for (const group of groupsOf(found, BATCH_EVENTS_MAX)) yield* readById(query, group);
+}
+
+/** Like `storedAt`, for numbers that ascend. It reads only the batches near them. */
+export async function* storedWith(query: Query, numbers: readonly number[]): AsyncGenerator<readonly Stored[], void> {
+  for (const group of groupsOf(numbers, BATCH_EVENTS_MAX)) {
+    const windows = new Map<number, string[]>();
+    for (const [low, high] of spansOf(group)) {
+      const window = Math.floor(low / BATCH_EVENTS_MAX);
+      windows.set(window, [...(windows.get(window) ?? []), `[${low},${high}]`]);
+    }
+    const found = await query<Found>(
+      `select n.* from unnest($1::int8multirange[]) as spans,
+         lateral (select * from numbered(lower(spans), upper(spans) - 1) where number <@ spans offset 0) as n`,
+      `{${[...windows.values()].map((spans) => `"{${spans}}"`)}}`,
+    );
+    const ids = new Map(found.map(({ number, id }) => [number, id]));
+    yield* readById(
+      query,
+      group.map((number) => ({ number, id: ids.get(number) ?? null })),
+    );
+  }
 }
 
 export async function numberedIn(query: Query): Promise<number> {
