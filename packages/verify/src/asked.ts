@@ -81,7 +81,11 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
       found === undefined
         ? `this is ${KIND_NAMES[finding.kind]} without any ${what}`
         : `its ${what} is ${shown(found)}`;
-    throw new ReceiptError("other-question", `${has}, but you asked for ${shown(wanted)}`);
+    const how =
+      name === "table" && `${found}`.includes('"')
+        ? `. If you mean that table, give it as ${visibleText(shellWord(`${found}`))}`
+        : "";
+    throw new ReceiptError("other-question", `${has}, but you asked for ${shown(wanted)}${how}`);
   }
 }
 
