@@ -189,8 +189,8 @@ export function chosenKeysSql(reference: Reference, end: End): string {
 }
 
 /**
- * Selects keys of `$1` that an event of this end has, if it meets a condition. It stops at the first
- * such event, because millions can refer to one row. It may miss a key.
+ * Selects keys of `$1` that an event of this end has, if it meets a condition. It stops at the
+ * first such event, because millions can refer to one row. It may miss a key.
  */
 export function provenKeysSql(reference: Reference, end: End, where = "true"): string {
   const events = someEventsSql({ sql: "array[wanted]", scopes: scopesOf(end) });

@@ -56,7 +56,7 @@ export const INDEX_TABLES = `
   alter table index_lists alter ids set statistics 0, alter places set statistics 0,
     alter ids set storage external, alter places set storage external;`;
 
-/** The index belongs to the owner of the log. Its relays may read it and take steps, and no others. */
+/** The index belongs to the owner of the log. Only its relays may read it and take steps. */
 export const INDEX_RIGHTS = `
   declare
     log_owner regrole := (select proowner from pg_proc where oid = 'take'::regproc);
