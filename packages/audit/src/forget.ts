@@ -49,8 +49,8 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
   if (before > now)
     throw misuse(new RangeError(`that time is in the future. The service's time is ${now.toISOString()}`));
   const last = await lastBefore(log, before);
-  const kept = await readKept(log, before, last);
   const [kinds, holds] = [await readIndexedKinds(log), await readHolds(query)];
+  const kept = await readKept(log, before, last);
   const covers = await readCover(log, kinds, holds);
   const [expired, held, rows] = [new Tally(kinds), new Tally(kinds), new Tally(kinds)];
   const sql = {

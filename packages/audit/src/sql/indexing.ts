@@ -16,6 +16,7 @@
  */
 import { DEPTH } from "@sealane/receipt/audit";
 import { BATCH_EVENTS_MAX } from "../limits.js";
+import { adoptSql } from "./rights.js";
 import { BY_INDEX, OWN_PATH } from "./settings.js";
 
 /** A place fits into a `smallint`. */
@@ -56,28 +57,11 @@ export const INDEX_TABLES = `
   alter table index_lists alter ids set statistics 0, alter places set statistics 0,
     alter ids set storage external, alter places set storage external;`;
 
-/** The index belongs to the owner of the log. Only its relays may read it and take steps. */
-export const INDEX_RIGHTS = `
-  declare
-    log_owner regrole := (select proowner from pg_proc where oid = 'take'::regproc);
-    names constant text[] := '{index_slots,index_parts,index_terms,index_lists}';
-  begin
-    foreach own in array names loop
-      execute format('alter table %I owner to %s', own, log_owner);
-      execute format('create trigger own_log before insert or update or delete on %I for each row
-                      when (current_query() is null and pg_trigger_depth() = 0) execute function skip_row()', own);
-      execute format('alter table %I enable replica trigger own_log', own);
-    end loop;
-    execute format('alter function index_step owner to %s', log_owner);
-    for own in select 'public' union select grantee::regrole::text from (
-      select relacl from pg_class where oid = any(names::regclass[]) union all select proacl from pg_proc where oid = 'index_step'::regproc
-    ) as objects (acl), aclexplode(acl) where grantee not in (0, log_owner) loop
-      execute format('revoke all on %s from %s; revoke all on function index_step from %2$s', array_to_string(names, ', '), own);
-    end loop;
-    for own in select grantee::regrole from pg_proc, aclexplode(proacl) where oid = 'take'::regproc and grantee <> 0 loop
-      execute format('grant select on %s to %s; grant execute on function index_step to %2$s', array_to_string(names, ', '), own);
-    end loop;
-  end;`;
+export const INDEX_RIGHTS = adoptSql({
+  tables: ["index_slots", "index_parts", "index_terms", "index_lists"],
+  functions: ["index_step"],
+  types: [],
+});
 
 /** The start of the window of a number, so that `number = start + place`. */
 export function windowSql(number: string): string {
