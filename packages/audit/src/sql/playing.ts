@@ -41,8 +41,12 @@ export const PLAYING = `
       select id, null::bigint, table_id, what, from_tag, to_tag, copies, rank from events
       where id >= lower(span) and id < coalesce(upper(span), 9223372036854775807) order by id limit most) as e limit most
   $$;
-  create function sealane_audit.played_by_number(low bigint, high bigint) returns setof played language sql stable as $$
-    select e.* from numbered(low, high) as n, lateral (
+  -- Where the index has no part, it also returns the events of other tables.
+  create function sealane_audit.played_by_number(which int, low bigint, high bigint) returns setof played language sql stable as $$
+    select e.* from (
+      select * from in_lists(jsonb_build_object(which, null), false, '{(,)}', low, high) union all
+      select own.* from unnest(unindexed('{}', low, high)) as span, numbered(lower(span), upper(span) - 1) as own
+    ) as n, lateral (
       select id, n.number, table_id, what, from_tag, to_tag, copies, rank from events where id = n.id limit 1) as e
   $$;
 
@@ -70,7 +74,7 @@ export const PLAYING = `
   set enable_seqscan = off set jit = off as $$
   begin
     return query execute format('select number from (%s) as logged where n > 0',
-      (select logged_sql(t, 'played_by_number(1, $1)') from tables as t where id = which)) using last;
+      (select logged_sql(t, 'played_by_number($2, 1, $1)') from tables as t where id = which)) using last, which;
   end $$;
 
   create function sealane_audit.begin_playback(which int, wanted text, low bigint, its_basis text) returns playbacks language sql as $$
@@ -138,7 +142,7 @@ export const PLAYING = `
     outcome := 'more';
     if p.number < last then
       high := least(last, p.number + step_events());
-      p := add_to_tallies(p, array(select e from played_by_number(p.number + 1, high) as e where table_id = which));
+      p := add_to_tallies(p, array(select e from played_by_number(which, p.number + 1, high) as e where table_id = which));
       p.number := high;
     else
       last_tag := step_end(p);
