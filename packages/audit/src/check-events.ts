@@ -1,11 +1,15 @@
 /** The part of `check` that compares events with the ledger: all, or the new ones and a slice. */
-import { DEPTH, type Notices } from "@sealane/receipt/audit";
+
+import { DEPTH, Notices } from "@sealane/receipt/audit";
+import { rangeOf } from "@sealane/verify/internal";
 import { BEGINNING, type Bookmark, type Position, TIME_MAX } from "./bookmark.js";
 import { type Compared, compare, isBack, type Period } from "./compare.js";
 import { isWhole } from "./event.js";
 import type { Findings } from "./findings.js";
+import { removalsOf } from "./indexed.js";
 import type { OpenLog } from "./log.js";
 import { strangersAmong } from "./strangers.js";
+import type { Decisions } from "./undone.js";
 
 type Progress = Omit<Bookmark, "restore" | "lateMs" | "tables">;
 
@@ -14,15 +18,19 @@ export class EventCheck {
   readonly counts = { events: 0, erased: 0, expired: 0, lost: 0 };
   readonly #open = { openSince: TIME_MAX, openUntil: 0, added: 0 };
   readonly #log: OpenLog;
-  readonly #notices: Notices;
+  readonly #notices: Decisions;
   readonly #findings: Findings;
   readonly #lateMs: number;
+  readonly #until: Date;
+  /** The erasures and expiries of one range of events. */
+  #near = { range: -1, removals: new Notices() };
 
-  constructor(log: OpenLog, notices: Notices, findings: Findings, lateMs: number) {
+  constructor(log: OpenLog, notices: Decisions, findings: Findings, scope: { lateMs: number; until: Date }) {
     this.#log = log;
     this.#notices = notices;
     this.#findings = findings;
-    this.#lateMs = lateMs;
+    this.#lateMs = scope.lateMs;
+    this.#until = scope.until;
   }
 
   async all({ since, until }: Period): Promise<Progress> {
@@ -60,7 +68,12 @@ export class EventCheck {
       if ("page" in each) continue;
       if (number - from.number >= most && each.time > time) return { time: each.time, number };
       ({ time, number } = each);
-      const verdict = verdictOn(each, this.#notices, this.#lateMs);
+      if (this.#notices.lacksRemovals && rangeOf(number) !== this.#near.range)
+        this.#near = {
+          range: rangeOf(number),
+          removals: (await removalsOf(this.#log, [number], this.#until)).removals,
+        };
+      const verdict = verdictOn(each, this.#notices, this.#near.removals, this.#lateMs);
       this.counts.events += 1;
       if (verdict === "erased" || verdict === "expired" || verdict === "lost") this.counts[verdict] += 1;
       else if (verdict !== undefined && this.#findings.add({ problem: verdict, number }, { number })) {
@@ -82,12 +95,12 @@ export class EventCheck {
   }
 }
 
-function verdictOn(event: Compared, notices: Notices, lateMs: number) {
+function verdictOn(event: Compared, notices: Notices, removals: Notices, lateMs: number) {
   const { number, time, stored, sealed } = event;
   if (stored !== undefined && sealed === undefined) return "changed";
-  if (isBack(event, notices)) return "unerased";
+  if (isBack(event, notices) || isBack(event, removals)) return "unerased";
   if (stored === undefined || !isWhole(stored)) {
-    const { absent } = notices.fateOf(number, time, sealed?.layers[DEPTH.head - 1]);
+    const { absent } = notices.fateOf(number, time, sealed?.layers[DEPTH.head - 1], removals);
     return absent === "missing" ? "removed" : absent;
   }
   // An old event begins with its time. One without a time is not from this log either.

@@ -8,7 +8,7 @@ import { type Finding, Findings } from "./findings.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { groupsOf, headOf, type Note, type OpenLog, signed } from "./log.js";
 import { backlogOf, isMigrated } from "./status.js";
-import { readDecisions, undoneIn } from "./undone.js";
+import { readOtherDecisions, UNSENT, undoneIn } from "./undone.js";
 
 /** A check reads this many old events again, and one more for each new one. */
 const SLICE_EVENTS = 20_000;
@@ -63,7 +63,7 @@ interface Scope {
 export async function check(log: OpenLog, scope: Scope, sliceEventsMin = SLICE_EVENTS): Promise<Checked> {
   const { query } = log;
   const { since, until, full } = scope;
-  const notices = await readDecisions(log, until);
+  const notices = await readOtherDecisions(log, until);
   const stored = (await isMigrated(query)) ? await readBookmark(query) : undefined;
   const restore = notices.all.findLast(({ what }) => what === "restore")?.number ?? 0;
   const lateMs = Math.min(Math.ceil(scope.lateMs), TIME_MAX);
@@ -75,8 +75,9 @@ export async function check(log: OpenLog, scope: Scope, sliceEventsMin = SLICE_E
   const last = fits && slice < old && old <= count ? given : undefined;
 
   const findings = new Findings(notices);
-  const events = new EventCheck(log, notices, findings, scope.lateMs);
+  const events = new EventCheck(log, notices, findings, scope);
   const progress = await (last ? events.after(last, until, slice) : events.all({ since: since ?? new Date(0), until }));
+  notices.recorded = progress.end.number;
   for (const { what, number, advice } of await undoneIn(query, notices))
     findings.add({ problem: what === "hold" || what === "release" ? "hold" : "undone", number, advice }, { number });
   await addGaps(log, notices, progress.end.number, findings);
@@ -131,9 +132,7 @@ async function addGaps({ query }: OpenLog, notices: Notices, recorded: number, f
       findings.add({ problem: "gap", table, since: new Date(since).toISOString() }, { number, tableId });
   }
   const unsent = await query<{ table: string; since: string }>(
-    `select table_name as table, notice::json->>'since' as since
-     from (select waiting(1000000) union all select id from state, numbered($1::bigint + 1, numbered)) as unsent (id),
-       lateral (select what, table_name, notice from events where id = unsent.id limit 1) as e
+    `select table_name as table, notice::json->>'since' as since from ${UNSENT}
      where what = 'gap' and notice not like '%"wasDetached": true%'`,
     Math.max(recorded, notices.all.at(-1)?.number ?? 0),
   );

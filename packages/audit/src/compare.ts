@@ -86,16 +86,16 @@ export async function lastBefore(log: OpenLog, since: Date): Promise<number> {
   return count;
 }
 
-/** Adds all notices of the log to `notices`, and yields the pages that prove them. */
+/** Adds the notices of the log to `notices`, and yields the pages that prove them. */
 export async function* noticePages(
   { name, proofs, signal }: OpenLog,
-  period: Omit<Period, "since">,
+  period: Omit<Period, "since"> & Partial<Period>,
   notices: Notices,
   endpoint = "/audit/notices",
 ): AsyncGenerator<string> {
   for await (const { page, changes } of proofs.pages({
-    ...period,
     since: new Date(0),
+    ...period,
     signal,
     endpoint,
   })) {

@@ -1,7 +1,7 @@
 /** Writes the auditor's file of a log, of one table or of one row (docs/spec/audit-log.md §4). */
 
 import { auditFileEnd, auditFilePage, auditFileStart, DEPTH, EVENTS_FORMAT_2, Notices } from "@sealane/receipt/audit";
-import { EVENTS_FORMAT_3, Listing, type Noticed } from "@sealane/verify/internal";
+import { EVENTS_FORMAT_3, Listing, type Noticed, readNoticed } from "@sealane/verify/internal";
 import { isDate } from "@sealane/wire/internal";
 import {
   type Compared,
@@ -15,7 +15,7 @@ import {
 } from "./compare.js";
 import { AuditError, misuse } from "./errors.js";
 import { isWhole } from "./event.js";
-import { noticedOf, pagesOf, removalsOf } from "./indexed.js";
+import { fromIndex, pagesOf, removalsOf } from "./indexed.js";
 import type { OpenLog } from "./log.js";
 import { type Key, type Subject, tagOf } from "./subject.js";
 import { versionsOf } from "./versions.js";
@@ -59,8 +59,9 @@ export async function* exportFile(
 ): AsyncGenerator<string, void> {
   const { record, at } = options;
   const until = isDate(at) ? new Date(at.getTime() + 1) : (options.until ?? now);
+  const reading = subject && readNoticed({ log: log.name, table: subject.table, noticed: now.getTime() });
   // Several exports fit together only if their period is over.
-  const noticed = subject && until <= now ? await noticedOf(log, subject.table, now, record) : undefined;
+  const noticed = reading && until <= now ? await fromIndex(log, reading, record) : undefined;
   const choice =
     subject && (await choose(log, subject, options, until, noticed?.notices ?? (await readNotices(log, now))));
   const period = { since: choice?.since ?? options.since ?? new Date(0), until, record };

@@ -10,7 +10,7 @@ import { type DryRun, type TableCount, Tally } from "./removal.js";
 import { search } from "./search.js";
 import { readIndexedKinds } from "./searchable.js";
 import { numberedIn } from "./stored.js";
-import { readDecisions, undoneIn } from "./undone.js";
+import { decisionsNow, undoneIn } from "./undone.js";
 
 /** A hold covers the events of a person, those of a table, or else all. */
 export interface Hold extends Note {
@@ -54,7 +54,7 @@ export async function release(log: OpenLog, name: string, options: ReleaseOption
 }
 
 async function isUndone(log: OpenLog, name: string): Promise<boolean> {
-  const decisions = await readDecisions(log, await log.proofs.endOfPeriod({ signal: log.signal }));
+  const decisions = await decisionsNow(log);
   return (await undoneIn(log.query, decisions)).some(({ number }) => decisions.facts.get(number)?.hold === name);
 }
 

@@ -1,15 +1,7 @@
 /** Reads the ledger's index of tables and rows (docs/spec/audit-log.md §2.1). */
 import type { ExportPage, ProvenChange } from "@sealane/client/proofs";
 import { Notices } from "@sealane/receipt/audit";
-import {
-  addNotices,
-  INDEX_MAP,
-  indexKeys,
-  type Noticed,
-  type Part,
-  rangeOf,
-  readNoticed,
-} from "@sealane/verify/internal";
+import { addNotices, INDEX_MAP, indexKeys, type Part, type Reading, rangeOf } from "@sealane/verify/internal";
 import { fieldsOf } from "@sealane/wire";
 import { RANGES_ASKED_MAX } from "./limits.js";
 import { groupsOf, headOf, type OpenLog } from "./log.js";
@@ -32,20 +24,18 @@ export function pagesOf({ proofs, signal }: OpenLog, part: Part, record?: boolea
 }
 
 /**
- * Reads the notices of a table, with the pages that prove them.
+ * Gets each export that `reading` asks for, and returns their pages with its result.
  * @returns undefined if the index lacks a batch, because a relay or a node is of release 0.4.0.
  */
-export async function noticedOf(
+export async function fromIndex<Result extends { readonly from: number }>(
   log: OpenLog,
-  table: string,
-  until: Date,
-  record: boolean | undefined,
-): Promise<(Noticed & { readonly pages: readonly string[] }) | undefined> {
+  reading: Reading<Result>,
+  record?: boolean,
+): Promise<(Result & { readonly pages: readonly string[] }) | undefined> {
   // A node of release 0.4.0 does not record that the index has paused, so only the head shows it.
   const { indexedFrom } = await headOf(log, log.signal);
   if (typeof indexedFrom !== "number") return undefined;
   let pages: readonly string[] = [];
-  const reading = readNoticed({ log: log.name, table, noticed: until.getTime() });
   let step = reading.next();
   while (step.done !== true) {
     const whole = await readWhole(log, step.value, record);

@@ -60,7 +60,7 @@ export function indexBatch(
     if (typeof earlier?.count === "number") entries.at(common).from = null;
     return { entries, indexed: { from: null, count: null, behind: [] } };
   }
-  if (!continues) entries.at(common).from = first;
+  if (!continues) for (const key of [common, indexKeys.decisions(log)]) entries.at(key).from = first;
 
   const tables = new Set<number>();
   for (const [index, digest] of digests.entries()) {
@@ -127,19 +127,23 @@ function addNotices(entries: Entries, { log, notices }: IndexedBatch, idsAt: (ke
   let room = REMOVAL_PARTS_MAX;
   for (const notice of notices) {
     const { number, what, who, at, before, tableId, table } = notice;
-    if (isInteger(tableId)) {
+    const isRemoval = what === "erase" || what === "expire";
+    const parts = isRemoval ? byRange(notice.events, room) : undefined;
+    if (parts !== undefined) {
+      for (const [range, events] of parts)
+        entries.addNotice(indexKeys.removals(log, range), { number, what, who, at, before, events });
+      room -= parts.size;
+      continue;
+    }
+    entries.addNotice(indexKeys.decisions(log), notice);
+    if (isRemoval || what === "start" || what === "restore") entries.addNotice(indexKeys.common(log), notice);
+    else if (isInteger(tableId)) {
       entries.addNotice(indexKeys.notices(log, tableId), notice);
       if (typeof table !== "string" || utf8(table).length > NAME_BYTES_MAX) continue;
       const key = indexKeys.name(log, table);
       const ids = entries.get(key)?.ids ?? idsAt(key);
       if (!ids.includes(tableId)) entries.at(key).ids = [...ids, tableId];
-    } else if (what === "erase" || what === "expire") {
-      const parts = byRange(notice.events, room);
-      if (parts === undefined) entries.addNotice(indexKeys.common(log), notice);
-      for (const [range, events] of parts ?? [])
-        entries.addNotice(indexKeys.removals(log, range), { number, what, who, at, before, events });
-      room -= parts?.size ?? 0;
-    } else if (what === "start" || what === "restore") entries.addNotice(indexKeys.common(log), notice);
+    }
   }
 }
 

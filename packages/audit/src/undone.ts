@@ -4,17 +4,23 @@
  */
 
 import { DEPTH, Notices } from "@sealane/receipt/audit";
+import { addNotices, INDEX_MAP, indexKeys, readStart } from "@sealane/verify/internal";
 import { fieldsOf, fromUtf8, safeText } from "@sealane/wire";
 import { HAS_CONTENT } from "./claims.js";
-import { readNotices } from "./compare.js";
+import { noticePages, readNotices } from "./compare.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
 import { readHolds } from "./holds.js";
-import type { OpenLog } from "./log.js";
+import { fromIndex } from "./indexed.js";
+import { headOf, type OpenLog } from "./log.js";
 import { actionClues, eventsSql } from "./search.js";
 
 /** An error names this many decisions, and counts the others. */
 const NAMED_MAX = 3;
+
+/** The events after the number `$1`, and those that wait for a number. */
+export const UNSENT = `(select waiting(1000000) union all select id from state, numbered($1::bigint + 1, numbered)) as unsent (id),
+  lateral (select what, table_name, notice from events where id = unsent.id limit 1) as e`;
 
 export interface Undone {
   /** The number of its notice. */
@@ -27,6 +33,10 @@ export interface Undone {
 /** It also keeps the facts of notices that an auditor's file does not need. */
 export class Decisions extends Notices {
   readonly facts = new Map<number, Readonly<Record<string, unknown>>>();
+  /** If so, `removalsOf` has the other erasures and expiries. */
+  lacksRemovals = false;
+  /** It has each decision among the events up to this number. */
+  recorded = 0;
 
   override add(value: Uint8Array | undefined, arrived: number): void {
     super.add(value, arrived);
@@ -41,11 +51,30 @@ export async function readDecisions(log: OpenLog, until: Date): Promise<Decision
   return decisions;
 }
 
+/** Leaves out the erasures and expiries in the ledger's index, because those grow with the log. */
+export async function readOtherDecisions(log: OpenLog, until: Date): Promise<Decisions> {
+  const decisions = new Decisions();
+  const part = { map: INDEX_MAP, prefix: indexKeys.decisions(log.name), since: 0, until: until.getTime() };
+  for await (const _ of noticePages(log, { until }, decisions, "/audit/erasures"));
+  const begun = await fromIndex(log, readStart(log.name, part, decisions));
+  if (begun === undefined) return readDecisions(log, until);
+  addNotices(decisions, begun.changes);
+  decisions.lacksRemovals = true;
+  return decisions;
+}
+
+export async function decisionsNow(log: OpenLog): Promise<Decisions> {
+  const { count } = await headOf(log, log.signal);
+  const decisions = await readOtherDecisions(log, await log.proofs.endOfPeriod({ signal: log.signal }));
+  decisions.recorded = count;
+  return decisions;
+}
+
 /** @throws {AuditError} `undone` unless the database has each decision of the ledger. */
 export async function requireDecided(log: OpenLog): Promise<void> {
   if (await isWhole(log)) return;
-  const decisions = await readDecisions(log, await log.proofs.endOfPeriod({ signal: log.signal }));
-  const undone = [...(await removalsIn(log.query, decisions)), ...(await undoneIn(log.query, decisions))];
+  const decisions = await decisionsNow(log);
+  const undone = [...(await removalsIn(log, decisions)), ...(await undoneIn(log.query, decisions))];
   if (undone.length === 0) return;
   const named = undone.slice(0, NAMED_MAX).map(({ advice }) => advice);
   const more = undone.length > NAMED_MAX ? [`\`sealane audit check\` names all ${undone.length}`] : [];
@@ -64,9 +93,8 @@ export async function undoneIn(
 ): Promise<Undone[]> {
   const held = new Set((await readHolds(query)).map(({ name }) => name));
   const unsent = await query<{ name: string }>(
-    `select notice::json->>'hold' as name from events where what in ('hold', 'release') and notice is not null
-       and id in (select waiting(1000000) union all select id from numbered($1::bigint + 1, (select numbered from state)))`,
-    decisions.all.at(-1)?.number ?? 0,
+    `select notice::json->>'hold' as name from ${UNSENT} where what in ('hold', 'release') and notice is not null`,
+    Math.max(decisions.recorded, decisions.all.at(-1)?.number ?? 0),
   );
   const ofHolds = new Map<string, Undone | undefined>();
   const others: Undone[] = [];
@@ -113,11 +141,13 @@ async function isWhole({ slowQuery }: OpenLog): Promise<boolean> {
 }
 
 /** The declaration of a restore repeats these, unless it is interrupted. */
-async function removalsIn(query: Query, decisions: Decisions): Promise<Undone[]> {
-  for (const { what, number, events } of decisions.all) {
+async function removalsIn(log: OpenLog, decisions: Decisions): Promise<Undone[]> {
+  const { query } = log;
+  const removals = decisions.lacksRemovals ? await aroundLosses(log, decisions) : decisions;
+  for (const { what, number, events } of removals.all) {
     if ((what !== "erase" && what !== "expire") || decisions.naming("restore", number) === undefined) continue;
     const [first, last] = [events[0]?.[0] ?? 0, events.at(-1)?.[1] ?? 0];
-    const { kept } = decisions.facts.get(number) ?? {};
+    const { kept } = removals.facts.get(number) ?? {};
     const spans = (json: string) =>
       `(select range_agg(int8range((span->>0)::bigint, (span->>1)::bigint, '[]')) from json_array_elements(${json}::json) as span)`;
     const back = await query(
@@ -133,4 +163,15 @@ async function removalsIn(query: Query, decisions: Decisions): Promise<Undone[]>
     if (back.length > 0) return [{ number, what, advice }];
   }
   return [];
+}
+
+/** Reads all notices from the last decision before each loss until its restore. */
+async function aroundLosses(log: OpenLog, { all }: Decisions): Promise<Decisions> {
+  const found = new Decisions();
+  for (const { events, arrived } of all.filter(({ what, events }) => what === "restore" && events.length > 0)) {
+    const earlier = all.findLast(({ number }) => number > 0 && events.every(([first]) => number < first));
+    const period = { since: new Date(earlier?.arrived ?? 0), until: new Date(arrived + 1) };
+    for await (const _ of noticePages(log, period, found));
+  }
+  return found;
 }

@@ -4,7 +4,15 @@ export type { ListedEvent } from "./audit-file/batches.js";
 export { EVENTS_FORMAT_3 } from "./audit-file/events.js";
 export { INDEX_MAP, indexKeys, RANGE_EVENTS, rangeOf, TAG } from "./audit-file/index-keys.js";
 export { eventDigest } from "./audit-file/layers.js";
-export { addNotices, Listing, type Noticed, type Part, readNoticed } from "./audit-file/listing.js";
+export {
+  addNotices,
+  Listing,
+  type Noticed,
+  type Part,
+  type Reading,
+  readNoticed,
+  readStart,
+} from "./audit-file/listing.js";
 export { describeFinding } from "./describe/describe.js";
 export { TIMESTAMPS_UNCHECKED, timestampProblems } from "./describe/timestamps.js";
 export { keyDifference } from "./keys/asked-key.js";

@@ -12,6 +12,8 @@ export const TAG = /^[A-Za-z0-9+/]{16}$/;
 export const indexKeys = {
   /** What every file of the log must show. */
   common: (log: string): string => `${log}/common;`,
+  /** Each notice that is not under `removals`. No file shows this key. */
+  decisions: (log: string): string => `${log}/decisions;`,
   /** The ids of the tables that have had this name. */
   name: (log: string, table: string): string => `${log}/name/${hex(utf8(table))};`,
   /** The notices of a table, and the events that remove all its rows. */

@@ -37,31 +37,43 @@ export interface Noticed {
   readonly clearing: readonly ListedEvent[];
 }
 
-/**
- * Yields each export of notices, and takes its changes.
- * @returns undefined if the index lacks the last batches of the log.
- */
+/** It yields each export, and takes its changes. It returns undefined if the index has paused. */
+export type Reading<Result> = Generator<Part, Result | undefined, readonly ProvenChange[]>;
+
 export function* readNoticed({
   log,
   table,
   noticed: until,
-}: Pick<IndexedScope, "log" | "table" | "noticed">): Generator<Part, Noticed | undefined, readonly ProvenChange[]> {
+}: Pick<IndexedScope, "log" | "table" | "noticed">): Reading<Noticed> {
   const whole = (prefix: string): Part => ({ map: INDEX_MAP, prefix, since: 0, until });
-  const all = yield whole(indexKeys.common(log));
-  const start = all.findLast((change) => entryOf(change).from !== undefined);
-  const from = start && entryOf(start).from;
-  if (start === undefined || typeof from !== "number") return undefined;
-
   const notices = new Notices();
-  const earlier = from > 1 ? yield { map: NOTICES, prefix: "", since: 0, until: start.time + 1 } : [];
-  for (const { value, time } of changesOf(log, earlier).filter(isBefore(start))) notices.add(value, time);
+  const begun = yield* readStart(log, whole(indexKeys.common(log)), notices);
+  if (begun === undefined) return undefined;
+  const { start, from, changes: common } = begun;
   const named = (yield whole(indexKeys.name(log, table))).flatMap((change) => listIn(change, "ids"));
   let own: readonly ProvenChange[] = [];
   for (const id of ascending([...named, ...notices.ofTable(table).map(({ tableId }) => tableId)]))
     own = own.concat((yield whole(indexKeys.notices(log, id))).filter(isFrom(start)));
-  const common = all.filter(isFrom(start));
   addNotices(notices, [...common, ...own]);
   return { notices, start, from, unknown: common.flatMap(listedIn), clearing: own.flatMap(listedIn) };
+}
+
+/**
+ * Reads a key that says where the index begins, and adds all earlier notices to `notices`.
+ * @returns Also the changes of that key from there on.
+ */
+export function* readStart(
+  log: string,
+  part: Part,
+  notices: Notices,
+): Reading<Pick<Noticed, "start" | "from"> & { readonly changes: readonly ProvenChange[] }> {
+  const all = yield part;
+  const start = all.findLast((change) => entryOf(change).from !== undefined);
+  const from = start && entryOf(start).from;
+  if (start === undefined || typeof from !== "number") return undefined;
+  const earlier = from > 1 ? yield { map: NOTICES, prefix: "", since: 0, until: start.time + 1 } : [];
+  for (const { value, time } of changesOf(log, earlier).filter(isBefore(start))) notices.add(value, time);
+  return { start, from, changes: all.filter(isFrom(start)) };
 }
 
 /** Adds the notices in some entries of the index, in the order of their numbers. */
