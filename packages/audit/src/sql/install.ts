@@ -64,12 +64,22 @@ const GRANT = `
     execute format('alter routine %s owner to %s', own, (select proowner::regrole from pg_proc where oid = 'take'::regproc));
   end loop;`;
 
+/** A role that could dump the log must still be able to. It could read each secret before. */
+const KEEP_READERS = `
+  for own in
+    select format('grant select on %s to %s', added.oid::regclass, reader::regrole) from pg_class as added, (
+      select grantee from pg_class, aclexplode(relacl)
+      where oid in ('events'::regclass, 'tables'::regclass) and privilege_type = 'SELECT' and grantee <> 0
+      group by grantee having count(distinct oid) = 2) as readers (reader)
+    where relnamespace = 'sealane_audit'::regnamespace and relkind in ('r', 'S') and added.oid <> all(existing)
+  loop execute own; end loop;`;
+
 /** One statement, so it is atomic with a pool too. It does nothing if the log is up to date. */
 export const INSTALL = `do $install$
 declare
   names text[] := array['search_path', 'check_function_bodies', 'client_min_messages'];
   earlier text[] := array(select pg_catalog.current_setting(pg_catalog.unnest(names)));
-  found_version text; is_new boolean; own text;
+  found_version text; is_new boolean; own text; existing oid[];
 begin
   perform pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('sealane_audit'));
   found_version := ${VERSION_FOUND};
@@ -82,6 +92,7 @@ begin
   end if;
   if found_version < 'select 2' then ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED].join("\n")}
   end if;
+  existing := array(select oid from pg_class where relnamespace = 'sealane_audit'::regnamespace);
   ${INDEX_TABLES}
   ${COMPARING_TABLES}
   ${FUNCTIONS}
@@ -95,5 +106,6 @@ begin
   ${MASK_KEY}
   ${GRANT}
   ${COMPARING_RIGHTS}
+  ${KEEP_READERS}
   perform set_config(name, value, true) from unnest(names, earlier) as setting (name, value);
 end $install$`;
