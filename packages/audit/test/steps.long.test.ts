@@ -181,6 +181,17 @@ describe.concurrent("a comparison", () => {
     expect([actors("found"), actors("alter")[0]]).toEqual([[first, "null null", "null null"], first]);
   });
 
+  test("neither blames a migration for a truncated partition, nor vouches for a missed row", async () => {
+    const { app, owner, audit } = await watching(`create table orders (id int primary key) partition by list (id);
+      create table rest partition of orders default; insert into orders values (1)`);
+    await app.query("truncate rest; set audit.who = ada; alter table orders add a int");
+    await audit.baseline();
+    expect(await one(owner, "select array_agg(who) from sealane_audit.events where what = 'found'")).toEqual([null]);
+    await owner.query(`set search_path = sealane_audit; select announce('gap', '{"sqlstate": "54000"}', 1)`);
+    await app.query("alter table orders add b int");
+    expect(await one(owner, "select settled < revision from tables")).toBe(true);
+  });
+
   test("a gap needs a moment in which a write could be missed", async () => {
     const { app, owner, audit } = await watching(`${ORDERS}; create function sneak(int) returns boolean language sql as
       'insert into orders (id) select 2 where $1 = 1; select true'`);
