@@ -34,7 +34,7 @@ export interface Report {
   /** The first 1,000 of each problem. */
   readonly findings: readonly Finding[];
   /**
-   * It is there if the check has continued from the last one, and has not read everything. `erased`,
+   * It is there if the check has continued from the last one, and has left a part out. `erased`,
    * `expired`, `lost` and `acknowledged` then count only among what it has read.
    */
   readonly partial?: {

@@ -1,4 +1,4 @@
-/** Counts how the relay holds the application up, while pgbench runs and migrations follow each other. */
+/** Counts how the relay holds the application up, beside pgbench and migrations. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished } from "vitest";
@@ -9,7 +9,7 @@ const MIGRATIONS = ["add a int", "add b int default 1", "rename a to c", "drop b
 const ROWS_READ = `select sum(pg_stat_get_xact_tuples_returned(oid))::int as n from pg_class
   where relname in ('accounts', 'accounts_pkey')`;
 
-/** @returns The length of each wait for the relay, and the most rows that it has read under one lock. */
+/** @returns Each wait for the relay, and the most rows that it has read under one lock. */
 export async function waitsForRelay(
   { server, newDatabase }: ReturnType<typeof useServer>,
   { rows, padBytes, rounds }: Record<"rows" | "padBytes" | "rounds", number>,
