@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "1d03e48f366538fffdb0eb47295f2f9c3170446087e542c28e512ed7ce739e59",  # this release
+    "99cb44d8547bf97a0d5c27af44a4066fbbcf8a5a0b500ba574b93aee445490e2",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1770,6 +1770,10 @@ def check_audit_log(file, trust, is_witnessed, on_row):
         facts.table = table
     if scope.tag is not None:
         facts.key = typed_row_key(key or {}).encode()
+        # A migration can add, drop or rename a column of a row without any event of that row.
+        inside = [each.what for each in own if facts.since <= each.arrived < facts.until]
+        more = {"migrations": inside.count("alter"), "isDropped": "drop" in inside}
+        counts.update({name: value for name, value in more.items() if value})
     facts.doubts = ["A restore of the database has lost events."] if counts.get("lost") else []
     if scope.stateOf is None:
         facts.doubts += doubts_of_period(facts, notices, own, scope, key)
@@ -1793,8 +1797,14 @@ def doubts_of_period(facts, notices, own, scope, key):
 
 def doubts_of_state(facts, notices, watch, seen, lost, is_behind):
     own = [each for each in notices.of_table(facts.table, facts.until) if min(each.since, each.arrived) < facts.until]
-    last_watch = [each for each in own if each.what == "watch"][-1:]
+    last = {each.tableId: each for each in own if each.arrived < facts.until}
+    watches = [each for each in own if each.what == "watch" and each.arrived < facts.until]
+    named = [each for each in watches if last[each.tableId].table == facts.table]
+    living = [each for each in named if last[each.tableId].what not in ("drop", "detach")]
+    last_watch = (living or named or watches)[-1:]
     need(last_watch == [watch] and seen and seen[0].number <= watch.number, "it does not begin with that table's log")
+    if not named:
+        facts.events["nameThen"] = last[watch.tableId].table
     states = [each.what for each in own if each.tableId == watch.tableId]
     is_whole = states[-1] == "settled" and not is_behind and not facts.events.get("expired")
     is_whole = is_whole and all(restore.arrived < facts.until for restore in lost)

@@ -116,8 +116,8 @@ export function tablesOf(
          when settled = 0 then 'baseline' when has_gap then 'gap' else 'watched' end as state,
        array(select name from columns_in(settings) where omit) as omit,
        settings->'key' <> '[]' and key_in(settings) = '{}' as "omitsKey", person, settings->>'kind' as kind,
-       ended is null and person is null and settings->'person' <> '[]' as "isUnerasable"
-     from tables as t left join lateral (select name from columns_in(settings) where person) as own (person) on true
+       ended is null and (person is null or virtual is true) and settings->'person' <> '[]' as "isUnerasable"
+     from tables as t left join lateral (select name, virtual from columns_in(settings) where person) as own (person) on true
      where ended is null or settings->>'table' = any(names)
      union all select null, rel::regclass::text, 'unwatched', '{}', false, null, null, false from newcomers() order by 2`,
   );

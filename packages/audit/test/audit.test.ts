@@ -230,3 +230,17 @@ test("an embedded ledger serves the log and a follower", { timeout: 60_000 }, as
     { caller: "shop (program's word)" },
   ]);
 });
+
+test("a virtual column cannot be the person, because no trigger can read it", async () => {
+  await database.exec(`drop schema sealane_audit cascade;
+    create table guests (id int primary key, own text generated always as ('a:' || id::text) virtual)`);
+  const given = { ...options, name: "guests", relay: false, tables: { guests: { person: "own", kind: "guest" } } };
+  await expect(attach(given)).rejects.toThrow("virtual column");
+  const own = await attach({ ...given, tables: { guests: {} } });
+  onTestFinished(() => own.close());
+  // Release 0.4.0 accepted these settings.
+  await database.exec(`set search_path = sealane_audit;
+    update tables set settings = wished(settings, '{"person": "own", "kind": "guest"}'); reset search_path`);
+  await expect(own.erase("a:1", { kind: "guest" })).rejects.toThrow("virtual column");
+  expect((await own.check()).findings).toMatchObject([{ problem: "unerasable" }]);
+});

@@ -14,7 +14,7 @@ const clicks = (count: number) => `insert into clicks (visitor) select n % 50 fr
 const dataOf = (html: string) => html.slice(html.lastIndexOf("<plaintext>"));
 
 describe("files for a table and a row", () => {
-  const { server, newDatabase } = useServer();
+  const { server, newDatabase, exported } = useServer();
 
   function clientWith(key: string) {
     const { urls, serviceCertificate } = server.cluster;
@@ -90,8 +90,12 @@ describe("files for a table and a row", () => {
         await writeFile(join(server.dir, `${name}-${index}.html`), indexed);
         const { result, level, facts } = await proofs.verify(indexed);
         expect([facts.confirmedBy, facts.erasures.confirmedBy]).toEqual(["service", "service"]);
-        const { erased, missing, expired } = facts.events;
-        return { result, level, events: { erased, missing, ...(expired && { expired }) } };
+        const { erased, missing, expired, migrations } = facts.events;
+        return {
+          result,
+          level,
+          events: { erased, missing, ...(expired && { expired }), ...(migrations && { migrations }) },
+        };
       }),
     );
     expect(new Set(verdicts.map(({ level }) => level))).toEqual(new Set(["asserted", "recorded", "unconfirmed"]));
@@ -116,6 +120,57 @@ describe("files for a table and a row", () => {
       expect(data).not.toContain("clicks");
       expect(data.length).toBeLessThan(before[index].length + 100);
     }
+  });
+
+  test("a table at a date is the one that had the name then", async () => {
+    const { app, open, name } = await newDatabase(`create table prices (id int primary key, v int, secret text);
+      create table draft (like prices including all); insert into prices values (1, 100, 'x'); insert into draft values (1, 999)`);
+    const audit = await open({ tables: { prices: {}, draft: {} } });
+    const at = new Date((await exported(audit)).facts.until - 1);
+    await audit.baseline(); // It sees that the tables were unchanged then.
+    await app.query(
+      "alter table prices rename to past; alter table draft rename to prices; alter table past drop secret",
+    );
+    await audit.flush();
+    const questions = ["prices", "past"].flatMap((table) => [at, "now"].map((time) => ({ table, at: time })));
+    const files = await Promise.all(questions.map((question) => exported(audit, question)));
+    expect(
+      files.map(({ events, facts }) => [events[0].v, facts.events.nameThen, facts.events.hasFormerColumns]),
+    ).toEqual([
+      [100, undefined, undefined],
+      [999, undefined, undefined],
+      [100, "public.prices", undefined],
+      [100, undefined, true],
+    ]);
+    expect(files[2].title).toContain('when its name was "public.prices"');
+    await writeFile(join(server.dir, "service.pem"), server.cluster.serviceCertificate);
+    await Promise.all(
+      [0, 2].map((index) => writeFile(join(server.dir, `${name}-${index}`), audit.export(questions[index]))),
+    );
+    const cases = [0, 2].map((index) => [`${name}-${index}`, "--service-cert", "service.pem"]);
+    const verdicts = verifyInPython(cases, server.dir);
+    expect(verdicts).toMatchObject([{ result: "proven" }, { result: "proven", events: { nameThen: "public.prices" } }]);
+  });
+
+  test("the verdict on a row says what migrations may have done to it", async () => {
+    const cases = [
+      ["int", "alter table % alter id type text", "may not be complete"],
+      ["numeric(8,1)", "alter table % alter id type numeric(10,3)", "may not be complete"],
+      ["int", "alter table % alter id type bigint", "is complete"],
+      ["numeric(8,1)", "alter table % drop v, add v int default 0", "is complete: 1 event, apart from 1 migration"],
+      ["int", "drop table %", "is complete: 1 event, and its table was dropped"],
+    ];
+    const { app, open } = await newDatabase(
+      cases
+        .map(([type], n) => `create table t${n} (v int, id ${type} primary key); insert into t${n} values (9, 1)`)
+        .join(";"),
+    );
+    const audit = await open({ tables: Object.fromEntries(cases.map((_, n) => [`t${n}`, {}])) });
+    await audit.baseline();
+    await app.query(cases.map(([, sql], n) => sql.replace("%", `t${n}`)).join(";"));
+    await audit.baseline();
+    const files = await Promise.all(cases.map((_, n) => exported(audit, { table: `t${n}`, key: 1 })));
+    expect(files.map(({ title }) => title)).toEqual(cases.map(([, , words]) => expect.stringContaining(words)));
   });
 
   test("the ledger refuses to list an event under another row", async () => {

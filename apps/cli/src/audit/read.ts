@@ -115,7 +115,7 @@ function findingText(finding: Finding): string {
     case "unread":
       return `${finding.table} was not compared, because a lock or row-level security keeps the log from reading it`;
     case "unerasable":
-      return `${finding.table} has lost the column of its person. Name another one in the settings, or null`;
+      return `${finding.table} has no stored column for its person. Name another one in the settings, or null`;
     case "hold":
     case "undone":
       return finding.advice;

@@ -40,6 +40,17 @@ export const CAUSES = `
       intersect select split_part(one, ' ', 1) from jsonb_array_elements_text(seen->'shape'->3) as one)
   $$;
 
+  -- Whether the same row can have another tag now. A tag is made from the key as JSON prints it.
+  create function sealane_audit.is_rekeyed(t tables, s jsonb, found_now jsonb) returns boolean language sql stable as $$
+    select key_in(s) <> key_in(t.settings) or exists (
+      select from logged_in(s) as c join logged_in(t.settings) as was using (slot),
+        lateral (select array[c.type, was.type]::regtype[]) as pair (types)
+      where slot = any(key_in(s)) and not (types <@ '{int2,int4,int8}' or types <@ '{text,varchar}' or types = '{text,uuid}')
+        and case when least(c.type, was.type) < 16384 or found_now->'relation' = t.seen->'relation' -- A restore gives types new oids.
+          then c.type <> was.type or (builtin(c.type) is null and is_retyped(t.seen, found_now))
+            or split_part(found_now->'shape'->2->>(c.attnum - 1), ' ', -1) <> split_part(t.seen->'shape'->2->>(was.attnum - 1), ' ', -1) end)
+  $$;
+
   -- Whether the catalog proves that the log still gives each row of the same files, under the new
   -- settings. Without a key, the tag of a row changes with the list of its columns.
   create function sealane_audit.keeps_rows(t tables, s jsonb, found_now jsonb) returns boolean language sql stable as $$

@@ -7,6 +7,9 @@
  */
 import { OWN_PATH, PRINTING, SHORT_WAITS } from "./settings.js";
 
+/** It follows the name of a table. */
+export const VIRTUAL_PERSON = 'has a virtual column as its "person", which no trigger can read. Name a stored column';
+
 export const MENDING = `
   -- A table and its partitions. Unlike pg_partition_tree, it waits for no lock.
   create function sealane_audit.parts_of(rel oid) returns table (part oid, kind "char", file oid) language sql stable as $$
@@ -124,6 +127,9 @@ export const MENDING = `
     s := resolve(rel, with_person(t.settings));
     changed := array(select key from jsonb_each(choices(wished(s, wishes))) where value <> choices(s)->key);
     s := with_roots(rel, completed(wished(s, wishes), (t.settings->>'top')::int));
+    if 'person' = any(changed) and exists (select from columns_in(s) where person and virtual) then
+      raise exception 'the table % ${VIRTUAL_PERSON}', rel;
+    end if;
     s := s || jsonb_build_object('references', array(select jsonb_array_elements(s->'references') union select references_of(which, s)));
     is_rewritten := not (found_now->'files') @> (t.seen->'files')
       or exists (select from jsonb_object_keys(found_now->'files') as part
@@ -157,7 +163,7 @@ export const MENDING = `
       t.page := 0;
       t.since_xid := pg_current_xact_id()::xid;
     elsif is_altered then
-      told := announce('alter', jsonb_build_object('since', since, 'isRekeyed', key_in(s) <> key_in(t.settings), 'changed', changed),
+      told := announce('alter', jsonb_build_object('since', since, 'isRekeyed', is_rekeyed(t, s, found_now), 'changed', changed),
         which, rel::text, description(s));
       if not is_own and changed = '{}' then perform unsign(told); end if;
       if not is_due and t.settled = t.revision then perform unsign(announce('settled', '{"found": 0}', which, rel::text)); end if;

@@ -104,9 +104,17 @@ export class Notices {
     return valid.filter(({ tableId }) => ids.has(tableId));
   }
 
-  /** The notice with which the log began to watch the table that had this name at that time. */
+  /**
+   * The notice with which the log began to watch the table that had this name at that time. If none
+   * had it then, a table counts that had it earlier or later.
+   */
   watchAt(name: string, untilMs: number): Notice | undefined {
-    return this.ofTable(name, untilMs).findLast(({ what, arrived }) => what === "watch" && arrived < untilMs);
+    const own = this.ofTable(name, untilMs).filter(({ arrived }) => arrived < untilMs);
+    const lastOf = new Map(own.map((notice) => [notice.tableId, notice]));
+    const watches = own.filter(({ what }) => what === "watch");
+    const named = watches.filter(({ tableId }) => lastOf.get(tableId)?.table === name);
+    const living = named.findLast(({ tableId }) => !["drop", "detach"].includes(lastOf.get(tableId)?.what ?? ""));
+    return living ?? named.at(-1) ?? watches.at(-1);
   }
 
   /** Whether the log had every row of that table then. */

@@ -48,6 +48,13 @@ export interface EventFacts {
   readonly row?: string | null;
   /** It shows the rows of the table at the end of the period. */
   readonly isState?: true;
+  /** The table had this other name at that time. */
+  readonly nameThen?: string;
+  /** The lines of its rows also have columns that were dropped or omitted by then. */
+  readonly hasFormerColumns?: true;
+  /** For a row: how often its table was altered in the period, and whether it was dropped. */
+  readonly migrations?: number;
+  readonly isDropped?: true;
   /** Why the file may lack a part of that table or row. */
   readonly doubt?: "unsettled" | "behind" | "rekeyed";
 }
@@ -89,6 +96,7 @@ export class Selection {
    */
   readonly #versions = new Map<unknown, Version>();
   #columns: unknown;
+  #hasFormerColumns = false;
   readonly #losses = new Map<Notice, number>();
 
   constructor(scope: Scope, notices: Notices) {
@@ -137,8 +145,9 @@ export class Selection {
       ...(lost > 0 && { lost }),
       ...(gaps.length > 0 && { gaps }),
       ...(table !== undefined && { table }),
-      ...(tag !== undefined && { row: this.#key }),
-      ...(stateOf !== undefined && { isState: true }),
+      ...(tag !== undefined && { row: this.#key, ...this.#migrations(period) }),
+      ...(stateOf !== undefined && { isState: true, ...this.#renamed(period.until) }),
+      ...(this.#hasFormerColumns && { hasFormerColumns: true }),
       ...(doubt !== undefined && { doubt }),
     };
     return { facts, rows };
@@ -208,10 +217,29 @@ export class Selection {
       if (copies <= 0 || event === undefined) return [];
       const layer = event.layers[DEPTH.row - 1];
       const members = rawMembers(layer);
-      return [this.#count(event, layer && rowText(members, this.#columns), members.get("key") ?? "", copies)];
+      const { text, hasOthers } = rowText(members, this.#columns);
+      this.#hasFormerColumns ||= hasOthers;
+      return [this.#count(event, layer && text, members.get("key") ?? "", copies)];
     });
     if (!this.#notices.isSettledAt(watch, until)) return { rows, doubt: "unsettled" };
     return { rows, doubt: isBatchFull ? "behind" : undefined };
+  }
+
+  #renamed(until: number): Pick<EventFacts, "nameThen"> {
+    const { table = "" } = this.#scope;
+    const own = this.#notices.ofTable(table, until).filter(({ tableId }) => this.#ids.has(tableId));
+    const nameThen = own.findLast(({ arrived }) => arrived < until)?.table ?? table;
+    return nameThen === table ? {} : { nameThen };
+  }
+
+  /** A migration can add, drop or rename a column of a row without any event of that row. */
+  #migrations(period: { since: number; until: number }): Pick<EventFacts, "migrations" | "isDropped"> {
+    const own = this.#own.filter(({ arrived }) => period.since <= arrived && arrived < period.until);
+    const migrations = own.filter(({ what }) => what === "alter").length;
+    return {
+      ...(migrations > 0 && { migrations }),
+      ...(own.some(({ what }) => what === "drop") && { isDropped: true }),
+    };
   }
 
   /** With another key, or in another table of that name, the same row has another tag. */
@@ -223,15 +251,17 @@ export class Selection {
 }
 
 /** Gives a row the columns that its table has now. */
-function rowText(layer: ReadonlyMap<string, string>, columns: unknown): string {
+function rowText(layer: ReadonlyMap<string, string>, columns: unknown): { text: string; hasOthers: boolean } {
   const slots: unknown = strictly(() => JSON.parse(layer.get("slots") ?? "[]"));
   const values = [...rawMembers(layer.get("after")).values()];
   const bySlot = new Map(values.map((value, index) => [Array.isArray(slots) ? slots[index] : undefined, value]));
   const members = (Array.isArray(columns) ? columns : []).map((column) => {
     const { slot, name, fill = "null" } = fieldsOf(column);
-    return `${JSON.stringify(name)}:${bySlot.get(slot) ?? fill}`;
+    const value = bySlot.get(slot) ?? fill;
+    bySlot.delete(slot);
+    return `${JSON.stringify(name)}:${value}`;
   });
-  return `{${members.join(",")}}`;
+  return { text: `{${members.join(",")}}`, hasOthers: bySlot.size > 0 };
 }
 
 function parsed(layer: string): Readonly<Record<string, unknown>> {

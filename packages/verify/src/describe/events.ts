@@ -27,7 +27,8 @@ const DOUBTS: Readonly<Record<NonNullable<EventFacts["doubt"]>, string>> = {
   unsettled:
     "The log did not have every row then. Its baseline was not done, or the table was detached, dropped or changed without events.",
   behind: "More events were waiting then, so the file may show only a part of a transaction.",
-  rekeyed: "The table or its key was replaced in this period. Events under the other key are not shown.",
+  rekeyed:
+    "The table or its key was replaced in this period. Under the other key, the file may lack events, or show those of another row.",
 };
 
 /** @param text - An event, or the head that is left of one. */
@@ -85,10 +86,12 @@ export function eventWords(
   until: number,
 ): { subject: string; count: string; state: string | undefined; fields: Field[]; limits: Part[] } {
   const { log, count, erased, expired = 0, lost = 0, missing, gaps = [], table, row, isState, doubt } = events;
+  const { nameThen, hasFormerColumns, migrations = 0, isDropped } = events;
   const key = typeof row === "string" ? keyText(row) : undefined;
   let subject = table === undefined ? "The period" : `The history of the table ${quoted(table)}`;
   if (row !== undefined) subject = `The history of ${key ? visibleText(key) : "one row"} in ${quoted(table ?? "")}`;
   if (isState) subject = `The table ${quoted(table ?? "")} at ${iso(until - 1)}`;
+  if (nameThen !== undefined) subject += `, when its name was ${quoted(nameThen)},`;
   const absent = Object.entries({ erased, expired, lost, missing }).filter(([, number]) => number > 0);
 
   const limits = gaps.slice(0, GAPS_SHOWN_MAX).map(({ table: name, since, until: end }) => {
@@ -105,11 +108,23 @@ export function eventWords(
   if (gaps.length > 0) state = "may lack changes, because a table was not watched";
   if (lost > 0) state = "lacks events that a restore has lost";
   if (missing > 0) state = "is not complete";
+  if (migrations > 0)
+    limits.push(
+      limit(
+        "A migration can add, drop or rename columns without an event of this row. The file of its table shows that.",
+      ),
+    );
+  if (hasFormerColumns)
+    limits.push(
+      limit("The data in this file also has values of dropped or omitted columns. The rows do not show them."),
+    );
   return {
     subject,
     count: [
       counted(count, isState ? "row" : "event"),
       ...absent.map(([why, n]) => `${n.toLocaleString("en-US")} ${why}`),
+      ...(migrations > 0 ? [`apart from ${counted(migrations, "migration")} of its table`] : []),
+      ...(isDropped ? ["and its table was dropped"] : []),
     ].join(", "),
     state,
     fields: [
