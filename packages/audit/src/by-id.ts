@@ -17,10 +17,12 @@ const SHARED = Object.entries(COLUMNS).filter(([name]) => !OWN.some((own) => own
 /** The order and the limit keep the planner to the index, whatever the statistics say. */
 const EVENTS = `unnest($1::bigint[], $2::bigint[]) as span (low, high),
   lateral (select * from events where id between low and high order by id limit ${BATCH_EVENTS_MAX}) as e`;
+/** It is always null. Its type has no order, so the planner must group by hashing. */
+const UNSORTABLE = "case when e.id is null then e.tx::xid end";
 const GROUPS = `select array[${SHARED.map(([, sql]) => `${sql}::text`)}] as shared,
     ${OWN.map((name) => `array_agg(${COLUMNS[name]}::text) as "${name}"`)}, json_agg(e.before) as before, json_agg(e.after) as after
   from ${EVENTS} where (${BYTES} > $3::int) is not true
-  group by ${SHARED.map(([, sql]) => /\be\.\w+/.exec(sql))}`;
+  group by ${UNSORTABLE}, ${SHARED.map(([, sql]) => /\be\.\w+/.exec(sql))}`;
 
 type Texts = readonly (string | null)[];
 type Group = Record<"shared" | (typeof OWN)[number], Texts> & Record<"before" | "after", readonly (Texts | null)[]>;
