@@ -11,7 +11,7 @@ import { NOTING } from "./noting.js";
 import { NUMBERING } from "./numbering.js";
 import { PERSONS } from "./persons.js";
 import { LOCK_BRIEFLY, SESSION } from "./session.js";
-import { REFUSE_REPLICATED, SCHEMA_VERSION, TO_VERSION_2, VERSION_1 } from "./tables.js";
+import { FEW_STATISTICS, REFUSE_REPLICATED, SCHEMA_VERSION, TO_VERSION_2, VERSION_1 } from "./tables.js";
 import { WATCHING } from "./watching.js";
 
 /** A replaced function keeps its rights. The functions of the triggers are not among these. */
@@ -103,6 +103,7 @@ begin
     insert into state (version) values (${SCHEMA_VERSION}); ${REVOKE}
   end if;
   ${INDEX_RIGHTS}
+  ${FEW_STATISTICS}
   ${MASK_KEY}
   ${GRANT}
   ${COMPARING_RIGHTS}

@@ -24,6 +24,7 @@ export const TO_VERSION_2 = `
   create table sealane_audit.batches (
     last bigint primary key, ids bigint[] not null, mark uuid not null default gen_random_uuid()
   );
+  alter table batches alter ids set storage external; -- Compression was a third of a batch's cost.
   insert into batches (last, ids)
     select max(n), array_agg(e.id order by n)
     from generate_series(1, (select numbered from state for update)) as n
@@ -82,6 +83,19 @@ export const TO_VERSION_2 = `
     alter who set default nullif(current_setting('audit.who', true), ''),
     alter login set default session_user,
     alter role set default nullif(current_setting('role'), 'none');`;
+
+/**
+ * No plan needs these statistics, and autovacuum would sort samples of each column again and again.
+ * The lock holds no writer up. If a vacuum has it, the log does without this saving.
+ */
+export const FEW_STATISTICS = `
+  begin
+    perform lock_briefly('events', 'share update exclusive', 1), lock_briefly('batches', 'share update exclusive', 1);
+    alter table batches alter ids set statistics 0;
+    execute (select 'alter table events ' || string_agg(format('alter %I set statistics 0', attname), ', ') from pg_attribute
+      where attrelid = 'events'::regclass and attnum > 0 and not attisdropped and attname not in ('id', 'table_id'));
+  exception when lock_not_available then null;
+  end;`;
 
 /** Each end of a logical replication has its own log, also if a publication has all tables. */
 export const REFUSE_REPLICATED = `
