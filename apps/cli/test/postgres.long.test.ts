@@ -129,14 +129,14 @@ test("certificates, passwords, hosts and variables work as in psql", async () =>
     ),
     ...["user=scram password=hunter2", `user=scram passfile=${dir}/open`, "password='hunter2", "service=none"],
     ...["sslmod=require", "sslmode=yes", "port=x", "target_session_attrs=standby"],
-    ...["postgres://owner:hunter2%@/", "postgres://?hunter2"],
+    ...["postgres://owner:hunter2%00@/", "postgres://?hunter2"],
   ];
   expect([await compare(good), await compare(bad)]).toEqual([good.length, 0]);
 });
 
 test("no parameter is ignored in silence", async () => {
   const io = new FakeIo();
-  await ours("postgres://?schema=public&tcp_user_timeout=5&statement_timeout=60000", {}, io);
+  await ours("postgres://owner:100%@/?schema=public&tcp_user_timeout=5&statement_timeout=60000", {}, io);
   expect(io.err).toEqual([expect.stringContaining("tcp_user_timeout"), expect.stringContaining("schema")]);
   await expect(ours("postgres://", { PGREQUIREAUTH: "md5" })).rejects.toThrow("PGREQUIREAUTH");
 });

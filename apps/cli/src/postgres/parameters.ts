@@ -13,10 +13,9 @@ const USED = `host hostaddr port dbname user password passfile service options a
   ssl_max_protocol_version`.split(/\s+/);
 /** These are of the package `pg`. Release 0.4.0 took them. */
 export const LIMITS = ["statement_timeout", "lock_timeout", "idle_in_transaction_session_timeout", "query_timeout"];
-/** A connection is as safe without these. Those after `load_balance_hosts` are of other clients. */
+/** A connection is as safe without these. */
 const WITHOUT_EFFECT = `client_encoding keepalives_interval keepalives_count tcp_user_timeout sslcompression sslsni
-  krbsrvname gsslib gssdelegation load_balance_hosts uselibpqcompat schema pgbouncer connection_limit pool_timeout
-  pool encoding`.split(/\s+/);
+  krbsrvname gsslib gssdelegation load_balance_hosts`.split(/\s+/);
 const UNSUPPORTED = ["requirepeer", "require_auth", "sslcrldir", "replication"];
 const KNOWN = [...USED, ...LIMITS, ...WITHOUT_EFFECT, ...UNSUPPORTED];
 const VARIABLES: Parameters = {
@@ -95,13 +94,14 @@ export function passwordIn(file: string, wanted: readonly string[]): string | un
 
 /**
  * @returns The names of those that have no effect.
- * @throws {CliError} for one that is unknown, or whose demand cannot be met.
+ * @throws {CliError} for an unknown one about TLS, and one whose demand cannot be met.
  */
 export function checkParameters(parameters: Parameters): string[] {
   const choices: Readonly<Record<string, readonly string[]>> = CHOICES;
   for (const [name, value = ""] of Object.entries(parameters)) {
     const isPrintable = /^[a-zA-Z_]{1,40}$/.test(name) && !value.includes("@");
-    if (!KNOWN.includes(name))
+    // Release 0.4.0 took the parameters of other clients, but a typo must not switch a check off.
+    if (!KNOWN.includes(name) && (!isPrintable || /ssl|tls/i.test(name)))
       throw usageError(`the connection to PostgreSQL has an unknown parameter${isPrintable ? ` "${name}"` : ""}`);
     if (value === "") continue;
     const what = `PostgreSQL's parameter ${name}${name in VARIABLES ? ` (${VARIABLES[name]})` : ""}`;
@@ -112,7 +112,8 @@ export function checkParameters(parameters: Parameters): string[] {
       throw usageError(`${what} must be a whole number`);
   }
   const isMet = (name: string) => /encoding$/.test(name) && /^utf-?8$/i.test(parameters[name] ?? "");
-  return WITHOUT_EFFECT.filter((name) => parameters[name] && !isMet(name));
+  const unknown = Object.keys(parameters).filter((name) => !KNOWN.includes(name));
+  return [...WITHOUT_EFFECT, ...unknown].filter((name) => parameters[name] && !isMet(name));
 }
 
 export function tlsVersionOf(value: string | undefined) {
@@ -129,10 +130,15 @@ function pairsOfUri(text: string): [string, string][] {
     .flatMap((each) => (each === "" ? [] : [(/^(.*?)=(.*)$/s.exec(each) ?? refuseUri()).slice(1)]));
   if (text.includes("%00")) refuseUri();
   try {
-    return [...own, ...more].map(([name = "", value = ""]) => [decodeURIComponent(name), decodeURIComponent(value)]);
+    return [...own, ...more].map(([name = "", value = ""]) => [decoded(name), decoded(value)]);
   } catch {
     return refuseUri();
   }
+}
+
+/** Unlike libpq, release 0.4.0 took a percent sign that begins no escape. */
+function decoded(text: string): string {
+  return decodeURIComponent(text.replace(/%(?![0-9a-f]{2})/gi, "%25"));
 }
 
 function refuseUri(): never {
