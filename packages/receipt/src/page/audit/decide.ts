@@ -115,7 +115,8 @@ function accepted(
     events === undefined
       ? { name: ofMap, ...rows.ofMap.end() }
       : { name: ofLog, labels: LOG_LABELS[ofLog], rows: rows.ofLog, values: LOG_VALUES };
-  const subject = `${table.name} of ${quoted(events?.table ?? events?.log ?? facts.map)}`;
+  const part = events?.row === undefined ? "" : "one row of ";
+  const subject = `${table.name} of ${part}${quoted(events?.table ?? events?.log ?? facts.map)}`;
   const hasOwnCertificate = own !== undefined;
   const headline = headlineOf(verdict, hasOwnCertificate);
   const advice = adviceOf({
