@@ -5,7 +5,7 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism, loadavg } from "node:os";
 import { dirname } from "node:path";
-import { type Section, type Verdict, verdictTable } from "./measure/report.js";
+import { measureTable, type Section, type Verdict, verdictTable } from "./measure/report.js";
 import type { Life } from "./million/index.js";
 import { drawLife, lifeTable } from "./million/report.js";
 import { comparisonTable, type Row, type TableFigures } from "./table/report.js";
@@ -79,6 +79,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const etcd = await Promise.all(["etcd-node20", "etcd-node24"].map(read<TableFigures & Conditions>));
   const channel = await read<Report>("channel");
   const audit = await read<Report>("audit");
+  const growth = await read<Report>("growth");
   const embedded = await read<Report>("embedded");
   const large = await read<Report>("large");
   const log = await read<Report>("log");
@@ -88,6 +89,15 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     ["etcd", [[conditionsOf(etcd), ...laterConditions(etcd)].join(" "), ...comparisonTable(etcd)]],
     ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
+    [
+      "growth",
+      [
+        growth.conditions,
+        ...measureTable(growth.sections.flatMap(({ measures }) => measures)),
+        "",
+        ...verdictTable(verdictsOf(growth)),
+      ],
+    ],
     ["embedded", [embedded.conditions, ...verdictTable(verdictsOf(embedded))]],
     ["large", [large.conditions, ...verdictTable(verdictsOf(large))]],
     ["log", [log.conditions, ...verdictTable(verdictsOf(log))]],

@@ -50,7 +50,8 @@ export async function* benchAudit(isQuick: boolean): AsyncGenerator<Section> {
         pools.push(pool);
         return { name, pool };
       },
-      open: (database, tables, relay = false) => attach({ database, urls, serviceCertificate, apiKey, tables, relay }),
+      open: (database, tables, relay = false) =>
+        attach({ database, urls, serviceCertificate, apiKey, tables, relay, onWarning() {} }),
     };
     try {
       const parts = [await pgbench(bench, isQuick), await omitted(bench, isQuick), await baseline(bench, isQuick)];

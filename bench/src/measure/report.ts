@@ -38,7 +38,7 @@ export function formatSection({ title, measures, verdicts, remarks }: Section): 
 }
 
 /** A Markdown table with a line for each measure, and a column for each contestant. */
-function measureTable(measures: readonly Measure[]): string[] {
+export function measureTable(measures: readonly Measure[]): string[] {
   const cells = measures.map(({ what, unit, contestant, value }): Cell => {
     return { row: `${what} (${unit})`, column: contestant, text: formatSpread(value) };
   });

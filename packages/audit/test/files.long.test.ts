@@ -1,4 +1,5 @@
 /** Files that rest on the ledger's index must say what files with a line for every event say. */
+import { setMaxListeners } from "node:events";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { connect, Proofs } from "@sealane/client";
@@ -6,6 +7,9 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { verifyInPython } from "../../verify/test/python.js";
 import { apiKey, fileOf, readFile, users } from "./log.js";
 import { useServer } from "./server.js";
+
+// All files of a test wait for the end of their period at once.
+setMaxListeners(20);
 
 const SCHEMA = `create table invoices (id int primary key, customer int, cents int);
   create table clicks (id serial primary key, visitor int)`;
