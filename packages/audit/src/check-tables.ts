@@ -1,10 +1,12 @@
 /** The part of `check` that compares tables with their events: each whole, or a slice of it. */
+
 import { randomUUID } from "node:crypto";
 import type { Bookmark } from "./bookmark.js";
 import { rowsIn } from "./event.js";
 import { FINDINGS_MAX, type Findings } from "./findings.js";
 import type { OpenLog } from "./log.js";
-import { isMigrated, tablesOf } from "./status.js";
+import { isMigrated } from "./migrated.js";
+import { tablesOf } from "./status.js";
 import { stepsOf } from "./steps.js";
 import { patiently } from "./upkeep.js";
 

@@ -1,4 +1,5 @@
 /** Compares the events with the ledger, and the tables with the events. */
+
 import { randomUUID } from "node:crypto";
 import type { Notices } from "@sealane/receipt/audit";
 import { moveBookmark, readBookmark, TIME_MAX } from "./bookmark.js";
@@ -7,7 +8,8 @@ import { checkTables } from "./check-tables.js";
 import { type Finding, Findings } from "./findings.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { groupsOf, headOf, type Note, type OpenLog, signed } from "./log.js";
-import { backlogOf, isMigrated } from "./status.js";
+import { isMigrated } from "./migrated.js";
+import { backlogOf } from "./status.js";
 import { readOtherDecisions, UNSENT, undoneIn } from "./undone.js";
 
 /** A check reads this many old events again, and one more for each new one. */

@@ -17,7 +17,7 @@ import { readIndexedKinds } from "./searchable.js";
 import { NEW_HOLD } from "./sql/forgetting.js";
 import { LIST } from "./sql/indexing.js";
 import { type Found, numberedIn, storedAt } from "./stored.js";
-import { type Versions, versionsOf } from "./versions.js";
+import { Versions, versionsOf } from "./versions.js";
 
 export interface ExpireOptions extends Note, DryRun {
   readonly before: Date;
@@ -89,19 +89,13 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
   return { expired: expired.sum, held: held.sum };
 }
 
-/** The events up to `last` that hold a row then or now. It keeps one bit for each event. */
+/** The events up to `last` that hold a row then or now. */
 async function readKept(log: OpenLog, before: Date, last: number): Promise<Versions> {
   const sql = "select id from tables where ended is null or ended_at >= $1::timestamptz";
-  const bits = new Uint8Array(Math.floor(last / 8) + 1);
-  const byteOf = (number: number) => bits[Math.floor(number / 8)] ?? 0;
-  for (const { id } of await log.query<{ id: number }>(sql, before.toISOString())) {
-    for (const end of new Set([last, await numberedIn(log.query)])) {
-      const versions = await versionsOf(log, id, end);
-      for (let number = 1; number <= last; number++)
-        if (versions.has(number)) bits[Math.floor(number / 8)] = byteOf(number) | (1 << (number % 8));
-    }
-  }
-  return { has: (number) => (byteOf(number) & (1 << (number % 8))) !== 0 };
+  const kept = new Versions(last);
+  for (const { id } of await log.query<{ id: number }>(sql, before.toISOString()))
+    for (const end of new Set([last, await numberedIn(log.query)])) await versionsOf(log, id, end, kept);
+  return kept;
 }
 
 interface Decision {

@@ -1,8 +1,9 @@
 /** Finds the events of one row. */
+
 import { eventText } from "@sealane/receipt/audit";
 import { isWhole, type Stored, seal } from "./event.js";
-import { hasIndex } from "./indexer.js";
 import type { OpenLog } from "./log.js";
+import { isMigrated } from "./migrated.js";
 import { actionClues, search } from "./search.js";
 import { storedAt } from "./stored.js";
 import { type Key, type Subject, tagOf } from "./subject.js";
@@ -38,7 +39,7 @@ async function* idsOf({ query, signal }: OpenLog, subject: Subject, tag: string)
   const where = `notice is null and table_id = any(array(select id from tables where id = ${subject.id} or settings->>'table' = $4))
     and (decode($3, 'base64') in (from_tag, to_tag) or (what = 'truncate' and copies = 0))`;
   const bounds = `select numbered, coalesce((select waiting(1)), high + 1) as "firstWaiting" from state`;
-  const [{ numbered = 0, firstWaiting = 0 } = {}] = (await hasIndex(query))
+  const [{ numbered = 0, firstWaiting = 0 } = {}] = (await isMigrated(query))
     ? await query<{ numbered: number; firstWaiting: number }>(bounds)
     : [];
   const clues = { ...actionClues("truncate"), tags: "array[encode(decode($3, 'base64'), 'hex')]" };

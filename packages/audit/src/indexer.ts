@@ -1,17 +1,12 @@
 /** Keeps the index of the events up to date (sql/indexing.ts). No answer depends on that. */
+
 import type { Query } from "./database.js";
 import type { Log, OpenLog } from "./log.js";
+import { isMigrated } from "./migrated.js";
 import { INDEX_STEP_EVENTS } from "./sql/indexing.js";
 
 /** A relay pauses after this many steps, so that a backlog does not take a whole processor. */
 const UPKEEP_STEPS_MAX = 64;
-const VERSION_MIN = 4;
-
-/** A log of release 0.4.0 has none until its owner migrates it. */
-export async function hasIndex(query: Query): Promise<boolean> {
-  const [row] = await query<{ version: number }>("select schema_version() as version");
-  return (row?.version ?? 0) >= VERSION_MIN;
-}
 
 /**
  * Takes a step if the batch with these numbers has completed one. A failure must not keep events
@@ -19,12 +14,12 @@ export async function hasIndex(query: Query): Promise<boolean> {
  */
 export async function indexAfterBatch({ query }: Log, first: number, last: number): Promise<void> {
   const isDue = last - (last % INDEX_STEP_EVENTS) >= first;
-  if (isDue && (await hasIndex(query))) await step(query).catch(() => {});
+  if (isDue && (await isMigrated(query))) await step(query).catch(() => {});
 }
 
 /** Indexes some of what a migration, a restore or a new foreign key has left. */
 export async function indexBacklog({ query, signal }: OpenLog): Promise<void> {
-  if (!(await hasIndex(query))) return;
+  if (!(await isMigrated(query))) return;
   for (let steps = 0; steps < UPKEEP_STEPS_MAX && (await step(query)); steps++) signal.throwIfAborted();
 }
 

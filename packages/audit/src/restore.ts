@@ -4,14 +4,14 @@ import type { Span } from "@sealane/receipt/audit";
 import { errorCode } from "@sealane/wire";
 import { HAS_CONTENT } from "./claims.js";
 import { strip } from "./forget.js";
-import { hasIndex, indexAll } from "./indexer.js";
+import { indexAll } from "./indexer.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { groupsOf, headOf, type Note, type OpenLog, signed } from "./log.js";
+import { isMigrated } from "./migrated.js";
 import { take } from "./relay.js";
 import type { DryRun, TableCount } from "./removal.js";
 import { matchesIn, type Plan, planOf } from "./restore-plan.js";
 import { search } from "./search.js";
-import { isMigrated } from "./status.js";
 import { type Found, numberedIn } from "./stored.js";
 import { type Decisions, readDecisions, type Undone, undoneIn } from "./undone.js";
 
@@ -51,7 +51,7 @@ export async function declareRestore(log: OpenLog, options: Note & DryRun): Prom
   const erasedAgainIn = await forgetAgain(log, decisions, { agreed, matched, lost }, isReal);
   const isLost = (number: number) => has(lost, number) || decisions.naming("restore", number) !== undefined;
   if (isReal) await acceptAgain(log, decisions, isLost);
-  if (isReal && (await hasIndex(query))) await indexAll(log);
+  if (isReal && (await isMigrated(query))) await indexAll(log);
   const undone = await undoneIn(query, decisions, isLost);
   return {
     lost: lost.reduce((sum, [first, last]) => sum + last - first + 1, 0),

@@ -2,8 +2,10 @@
  * Frees the room of expired events while an expiry runs. PostgreSQL writes the rest of each event
  * as a new row, and those rows can take the place of the old ones only after a vacuum.
  */
+
 import { errorCode } from "@sealane/wire";
 import { type Database, queryWithin } from "./database.js";
+import { QUERY_CANCELED } from "./steps.js";
 
 /** A vacuum reads the whole index of the ids. So it is due only after a share of the log. */
 const VACUUMS_MAX = 32;
@@ -11,7 +13,6 @@ const VACUUM_EVENTS_MIN = 2_000;
 const TABLES = ["events", "index_terms", "index_lists"].map((name) => `sealane_audit.${name}`);
 /** To shorten a file, it would take a lock that stops the writers. */
 const VACUUM = `vacuum (skip_locked, truncate false) ${TABLES.join(", ")}`;
-const QUERY_CANCELED = "57014";
 
 /** After how many expired events a log of this length needs the next vacuum. */
 export function eventsPerVacuum(numbered: number): number {

@@ -1,10 +1,11 @@
 /** What waits for the ledger, and which tables are watched. It changes nothing. */
+
 import { errorMessage } from "@sealane/wire";
 import type { Query } from "./database.js";
 import { readKinds } from "./kinds.js";
 import { headOf, type OpenLog } from "./log.js";
+import { isMigrated } from "./migrated.js";
 import { take } from "./relay.js";
-import { SCHEMA_VERSION } from "./sql/tables.js";
 
 const WAITING_MAX = 1_000_000;
 /** A monitor needs its answer also while the ledger is down. */
@@ -99,10 +100,6 @@ export async function withKinds<Row extends TableStatus & { id: number | null }>
       ? { ...row, kind: label, kindBy: "settings" }
       : { ...row, kind: kinds.nameOf(kind), kindBy: "catalog" };
   });
-}
-
-export async function isMigrated(query: Query): Promise<boolean> {
-  return (await query<{ version: number }>("select schema_version() as version"))[0]?.version === SCHEMA_VERSION;
 }
 
 /** A table that should be watched, and is not yet, has no id. */

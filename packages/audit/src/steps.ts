@@ -4,7 +4,7 @@ import type { OpenLog } from "./log.js";
 import { STEP_MAX, STEP_SETTING } from "./sql/stepping.js";
 
 /** `statement_timeout` has this code. */
-const QUERY_CANCELED = "57014";
+export const QUERY_CANCELED = "57014";
 const SHRINK_FACTOR = 4;
 /** After this many steps that have succeeded, the size doubles. */
 const GROW_AFTER_STEPS = 8;

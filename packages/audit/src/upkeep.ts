@@ -1,8 +1,9 @@
 /** Keeps the triggers in step with the tables, and the log in step with their rows. */
+
 import { setTimeout as delay } from "node:timers/promises";
 import { errorCode } from "@sealane/wire";
 import type { OpenLog } from "./log.js";
-import { isMigrated } from "./status.js";
+import { isMigrated } from "./migrated.js";
 import { type Step, stepsOf } from "./steps.js";
 
 export const LOCK_NOT_AVAILABLE = "55P03";

@@ -6,14 +6,13 @@
  * batches look into. A hole is closed when each transaction that could fill it has ended.
  */
 import { BATCH_EVENTS_MAX, BATCH_NOTICE_BYTES_MAX } from "../limits.js";
-import { OWN_PATH } from "./settings.js";
+import { BY_INDEX, OWN_PATH } from "./settings.js";
 
 /** The SQLSTATE with which a database says that the ledger has another history of its log. */
 export const NOT_THE_LOG = "SL001";
 
 /** Each statement is planned once, and takes an index even if its table is empty then. */
-const ONE_PLAN = `set enable_seqscan = off set enable_bitmapscan = off set jit = off
-  set plan_cache_mode = force_generic_plan`;
+const ONE_PLAN = `${BY_INDEX} set plan_cache_mode = force_generic_plan`;
 
 export const NUMBERING = `
   -- Without "offset 0", PostgreSQL would decompress the whole batch once for each of its events.
