@@ -14,7 +14,7 @@ import type { Decisions } from "./undone.js";
 type Progress = Omit<Bookmark, "restore" | "lateMs" | "tables">;
 
 export class EventCheck {
-  /** Of the events that it has read. */
+  /** These count only the events that this check has read. */
   readonly counts = { events: 0, erased: 0, expired: 0, lost: 0 };
   readonly #open = { openSince: TIME_MAX, openUntil: 0, added: 0 };
   readonly #log: OpenLog;

@@ -110,7 +110,7 @@ export function claimClues(kinds: Kinds): Clues {
   return { values, lists: [LIST.release030], lacking: readablePatterns(kinds) };
 }
 
-/** The same for `mayLinkSql`. */
+/** Each event has one of these if it meets `mayLinkSql`, and links a value. */
 export function linkClues(kinds: Kinds): Clues {
   return { values: { sql: textsSql("$3"), scopes: [SCOPE.person, ...scopesOf(kinds)] }, lists: [LIST.release030] };
 }

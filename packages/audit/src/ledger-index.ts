@@ -78,7 +78,7 @@ export function indexBatch(
 }
 
 class Entries extends Map<string, IndexEntry> {
-  /** Makes an empty entry if there is none. */
+  /** A new key gets an empty entry. */
   at(key: string): IndexEntry {
     const entry = this.get(key) ?? {};
     this.set(key, entry);

@@ -20,7 +20,7 @@ const SYSTEM_DIRECTORY = "/etc/postgresql-common";
 export interface Settings {
   /** None is empty. */
   readonly parameters: Parameters;
-  /** Reads it anew, so that a relay takes a renewed certificate. Undefined if there is none. */
+  /** Reads the file if it exists. Each call reads again, so a relay sees a new certificate. */
   file(name: keyof typeof DEFAULT_PATHS): Promise<Buffer | undefined>;
 }
 

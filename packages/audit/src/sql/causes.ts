@@ -20,7 +20,7 @@ export const CAUSES = `
       select nullif(current_setting('audit.who', true), ''), session_user, nullif(current_setting('role'), 'none')) as own on is_own
   $$;
 
-  -- A baseline is the act of whoever reads the table. Differences are somebody's only if each
+  -- A baseline names the user who reads the table. Differences are somebody's only if each
   -- revision has a cause, and all of those name the same.
   create function sealane_audit.author_of(t tables, out who text, out login text, out role text) language sql stable as $$
     select nullif(current_setting('audit.who', true), ''), session_user::text, nullif(current_setting('role'), 'none') where t.settled = 0

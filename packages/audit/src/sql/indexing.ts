@@ -12,7 +12,7 @@
  * An event's _place_ is its number within a _window_. The parts of a full window become one.
  *
  * Invariant: a part has each term of its events, and no other. Only a stale part may lack those of
- * some columns in `index_slots`. Whoever changes the index or strips events takes `lock_index`.
+ * some columns in `index_slots`. Take `lock_index` before you change the index or strip events.
  */
 import { DEPTH } from "@sealane/receipt/audit";
 import { BATCH_EVENTS_MAX } from "../limits.js";

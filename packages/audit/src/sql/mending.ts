@@ -190,7 +190,7 @@ export const MENDING = `
     update tables set is_mending = true, ended = action, ended_at = clock_timestamp() where id = t.id;
     execute format('drop function if exists note_%s cascade', t.id);
     told := announce(action, jsonb_build_object('since', since), t.id, t.settings->>'table');
-    -- Whoever has dropped a table still has its lock.
+    -- The session that has dropped a table still has its lock.
     if action = 'drop' and not exists (select from pg_locks where pid = pg_backend_pid()
       and relation = (t.settings->>'oid')::oid and mode = 'AccessExclusiveLock') then perform unsign(told); end if;
     delete from causes where table_id = t.id;

@@ -1,4 +1,4 @@
-/** The rights to what a migration adds, whoever runs it and whatever the default privileges are. */
+/** Sets the rights to what a migration adds. Its role and the default privileges do not count. */
 
 /** A relay calls these to compare tables, and to keep the bookmark of `check`. */
 export const COMPARING_CALLS = ["differences_step", "versions_step", "sweep_step", "move_bookmark"];

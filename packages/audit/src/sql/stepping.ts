@@ -1,4 +1,4 @@
-/** Bounds the work of one statement, and makes it yield its locks to whoever waits for them. */
+/** Bounds the work of one statement, and makes it yield its locks to anyone who waits. */
 import { PRINTING, SHORT_WAITS } from "./settings.js";
 
 /** The size of a step is the number of tags that it judges. The caller may ask for less. */
