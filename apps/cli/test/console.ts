@@ -3,13 +3,20 @@ import type { ChildProcess } from "node:child_process";
 import type { RecordsClient } from "@sealane/client";
 import { startConsole, type views } from "@sealane/console";
 import type { Embedded } from "@sealane/embedded";
+import { errorCode } from "@sealane/wire";
 import { onTestFinished } from "vitest";
 
 /** The end of the test closes the ledger too. @returns the address. */
 export async function serveConsole(ledger: Embedded<RecordsClient>): Promise<string> {
   const { serviceCertificate } = ledger;
   const { url, stop } = await startConsole({ urls: [], ledger, credentials: () => ({ serviceCertificate }) });
-  onTestFinished(() => stop().then(() => ledger.close()));
+  onTestFinished(async () => {
+    await stop();
+    await ledger.close().catch((error: unknown) => {
+      // A node that has lost its folder reports that once more, if it is still stopping.
+      if (errorCode(error) !== "data-dir-damaged") throw error;
+    });
+  });
   return url;
 }
 
