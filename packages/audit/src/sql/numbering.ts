@@ -13,6 +13,15 @@ export const NOT_THE_LOG = "SL001";
 
 /** Each statement is planned once, and takes an index even if its table is empty then. */
 const ONE_PLAN = `${BY_INDEX} set plan_cache_mode = force_generic_plan`;
+const NOTICE_BYTES = "octet_length(notice) + 1000";
+
+/** The first events without a number. The first of the columns must be `id`. */
+function waitingSql(columns: string, most: string | number): string {
+  return `(select e.* from holes, unnest(ids) as span,
+      lateral (select ${columns} from events where id >= lower(span) and id < upper(span) order by id limit ${most}) as e)
+    union all (select ${columns} from events where id > (select high from state) order by id limit ${most})
+    order by 1 limit ${most}`;
+}
 
 export const NUMBERING = `
   -- Without "offset 0", PostgreSQL would decompress the whole batch once for each of its events.
@@ -27,10 +36,7 @@ export const NUMBERING = `
   -- so the planner gets no choice.
   create function sealane_audit.waiting(most bigint) returns setof bigint language plpgsql stable ${ONE_PLAN} as $$
   begin
-    return query (select e.id from holes, unnest(ids) as span,
-       lateral (select id from events where id >= lower(span) and id < upper(span) order by id limit most) as e)
-    union all (select id from events where id > (select high from state) order by id limit most)
-    order by 1 limit most;
+    return query ${waitingSql("id", "most")};
   end $$;
 
   -- The ids must ascend.
@@ -47,7 +53,8 @@ export const NUMBERING = `
   returns table (last bigint, mark uuid, is_last boolean)
   language plpgsql security definer ${OWN_PATH} ${ONE_PLAN} as $$
   declare
-    own state; fresh bigint[]; oldest xid8; found_ids bigint[]; cut bigint; taken bigint[]; spans int8multirange;
+    own state; fresh bigint[]; oldest xid8; found_ids bigint[]; notice_bytes bigint;
+    cut bigint; taken bigint[]; spans int8multirange;
   begin
     select * into own from state;
     if own.place is distinct from place() or recorded > own.numbered or (recorded_mark is not null
@@ -63,11 +70,13 @@ export const NUMBERING = `
     if recorded = own.numbered and pg_current_xact_id_if_assigned() is not null then
       update holes set horizon = pg_current_xact_id() where batch = any(fresh) and horizon is null;
       oldest := pg_snapshot_xmin(pg_current_snapshot());
-      found_ids := array(select waiting(${BATCH_EVENTS_MAX}));
-      cut := (select min(id) from (
-        select id, sum(octet_length(notice) + 1000) over (order by id) as size from unnest(id_spans(found_ids)) as span,
-          lateral (select id, notice from events where id >= lower(span) and id < upper(span) and notice is not null offset 0) as e
-      ) as sized where size >= ${BATCH_NOTICE_BYTES_MAX});
+      select coalesce(array_agg(id), '{}'), sum(size) into found_ids, notice_bytes
+      from (${waitingSql(`id, ${NOTICE_BYTES} as size`, BATCH_EVENTS_MAX)}) as sized;
+      if notice_bytes >= ${BATCH_NOTICE_BYTES_MAX} then
+        cut := (select min(id) from (
+          select id, sum((select ${NOTICE_BYTES} from events where id = one.id)) over (order by id) as size from unnest(found_ids) as one (id)
+        ) as sized where size >= ${BATCH_NOTICE_BYTES_MAX});
+      end if;
       taken := coalesce(found_ids[:array_position(found_ids, cut)], found_ids);
       if taken <> '{}' then
         spans := id_spans(taken);
