@@ -82,7 +82,7 @@ test.each([
   const audit = await open({ tables: { things: { person } } });
   async function noted() {
     await app.query(String.raw`insert into things values (-1, 2, 'a "\ {é}', 'ok', 1.0, null, '2026-01-02', true);
-      update things set j = '{"a": null}'; update things set n = 1.00, z = null; update things set a = 3, t = 'NULL'; delete from things`);
+      update things set j = '{"a": null}'; select from things for update; update things set n = 1.00, z = null; update things set a = 3, t = 'NULL'; delete from things`);
     const sql =
       "select to_jsonb(e) - '{id,salt,at,tx}'::text[] as e from sealane_audit.events as e order by id desc limit 5";
     return (await owner.query(sql)).rows.map(({ e }) => e);
@@ -95,6 +95,19 @@ test.each([
   // Only the estimate of the size shows which way an event took.
   expect(small).toEqual(general.map((event) => ({ ...event, bytes: expect.any(Number) })));
   expect(small[0].bytes).not.toBe(general[0].bytes);
+});
+
+test("no two events have the same salt, even with the same id on another connection", async () => {
+  const { app, owner, open } = await newDatabase(USERS);
+  await open(WATCHED);
+  const salts = new Set();
+  for (const writer of [app, owner]) {
+    await owner.query("select setval('sealane_audit.events_id_seq', 100)");
+    await writer.query("update users set password = '';".repeat(20));
+    const { rows } = await owner.query("delete from sealane_audit.events where id > 100 returning salt");
+    for (const { salt } of rows) salts.add(salt.toString("hex"));
+  }
+  expect([...salts].map(({ length }) => length)).toEqual(Array(40).fill(32));
 });
 
 test("a table is found by Prisma's name, or the message shows how to write it", async () => {

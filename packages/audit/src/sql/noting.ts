@@ -112,7 +112,7 @@ ${SMALL_ROWS}
     select format($source$-- %2$s
       declare
         was text[]; becomes text[]; was_tag bytea; becomes_tag bytea; named text[]; is_overtaken boolean;
-        small_tag bytea; theirs bigint;
+        small_tag bytea; small_salt bytea; theirs bigint;
       begin %4$s
         begin
           if tg_level = 'ROW' and %3$s then
