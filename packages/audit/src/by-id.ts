@@ -6,6 +6,8 @@ import type { Query } from "./database.js";
 import { COLUMNS, type Stored } from "./event.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { spansOf } from "./log.js";
+import { isMigrated } from "./migrated.js";
+import { BLOCK_IDS } from "./sql/packing.js";
 
 /** The events of one query have about this size at most, unless it returns only one. */
 const READ_BYTES_MAX = 8_000_000;
@@ -17,11 +19,14 @@ const SHARED = Object.entries(COLUMNS).filter(([name]) => !OWN.some((own) => own
 /** The order and the limit keep the planner to the index, whatever the statistics say. */
 const EVENTS = `unnest($1::bigint[], $2::bigint[]) as span (low, high),
   lateral (select * from events where id between low and high order by id limit ${BATCH_EVENTS_MAX}) as e`;
+const PACKED = `(select block, range_agg(int8range(low, high + 1)) as ids
+    from unnest($1::bigint[], $2::bigint[]) as span (low, high), generate_series(low & -${BLOCK_IDS}, high, ${BLOCK_IDS}) as block
+    group by block) as blocks, packed_in(block, ids) as e`;
 /** It is always null. Its type has no order, so the planner must group by hashing. */
 const UNSORTABLE = "case when e.id is null then e.tx::xid end";
-const GROUPS = `select array[${SHARED.map(([, sql]) => `${sql}::text`)}] as shared,
+const groupsSql = (events: string): string => `select array[${SHARED.map(([, sql]) => `${sql}::text`)}] as shared,
     ${OWN.map((name) => `array_agg(${COLUMNS[name]}::text) as "${name}"`)}, json_agg(e.before) as before, json_agg(e.after) as after
-  from ${EVENTS} where (${BYTES} > $3::int) is not true
+  from ${events} where (${BYTES} > $3::int) is not true
   group by ${UNSORTABLE}, ${SHARED.map(([, sql]) => /\be\.\w+/.exec(sql))}`;
 
 type Texts = readonly (string | null)[];
@@ -55,14 +60,22 @@ export async function* readById(query: Query, wanted: readonly Wanted[]): AsyncG
       part.filter((each) => bytesOf.has(each.id)),
       null,
     );
-    yield part.map((each) => eventOf(each.number, small.get(each.id) ?? large.get(each.id)));
+    // An expiry may move an event meanwhile, so the packs come last.
+    const absent = part.filter((each) => !small.has(each.id) && !large.has(each.id));
+    const packed = absent.length > 0 && (await isMigrated(query)) ? await read(query, absent, null, PACKED) : undefined;
+    yield part.map((each) => eventOf(each.number, small.get(each.id) ?? large.get(each.id) ?? packed?.get(each.id)));
     [start, bytes] = [index + 1, 0];
   }
 }
 
-async function read(query: Query, wanted: readonly Wanted[], bytesMax: number | null): Promise<Places> {
+async function read(
+  query: Query,
+  wanted: readonly Wanted[],
+  bytesMax: number | null,
+  events = EVENTS,
+): Promise<Places> {
   const places: Places = new Map();
-  for (const group of await select<Group>(query, GROUPS, wanted, bytesMax))
+  for (const group of await select<Group>(query, groupsSql(events), wanted, bytesMax))
     for (const [index, id] of group.id.entries()) places.set(Number(id), [group, index]);
   return places;
 }

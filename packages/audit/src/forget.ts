@@ -11,13 +11,13 @@ import { indexAll } from "./indexer.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { groupsOf, type Note, type OpenLog, signed, spansOf } from "./log.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
-import { eventsPerVacuum } from "./room.js";
+import { eventsPerVacuum, pack } from "./room.js";
 import { search } from "./search.js";
 import { readIndexedKinds } from "./searchable.js";
 import { NEW_HOLD } from "./sql/forgetting.js";
 import { LIST } from "./sql/indexing.js";
 import { type Found, numberedIn, storedAt } from "./stored.js";
-import { Versions, versionsOf } from "./versions.js";
+import { readKept, summarize } from "./versions.js";
 
 export interface ExpireOptions extends Note, DryRun {
   readonly before: Date;
@@ -85,17 +85,12 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
     }
   }
   await indexAll(log);
+  if (dryRun !== true) {
+    await summarize(log, before, last);
+    await pack(log, last);
+  }
   onReport?.({ tables: expired.counts, heldIn: held.counts, rowsKeptIn: rows.counts });
   return { expired: expired.sum, held: held.sum };
-}
-
-/** The events up to `last` that hold a row then or now. */
-async function readKept(log: OpenLog, before: Date, last: number): Promise<Versions> {
-  const sql = "select id from tables where ended is null or ended_at >= $1::timestamptz";
-  const kept = new Versions(last);
-  for (const { id } of await log.query<{ id: number }>(sql, before.toISOString()))
-    for (const end of new Set([last, await numberedIn(log.query)])) await versionsOf(log, id, end, kept);
-  return kept;
 }
 
 interface Decision {

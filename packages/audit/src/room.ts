@@ -1,22 +1,38 @@
 /**
  * Frees the room of expired events while an expiry runs. PostgreSQL writes the rest of each event
- * as a new row, and those rows can take the place of the old ones only after a vacuum.
+ * as a new row, and those rows can take the place of the old ones only after a vacuum. In the end,
+ * they move into packs (sql/packing.ts).
  */
 
 import { errorCode } from "@sealane/wire";
 import { type Database, queryWithin } from "./database.js";
-import { QUERY_CANCELED } from "./steps.js";
+import { BATCH_EVENTS_MAX } from "./limits.js";
+import type { OpenLog } from "./log.js";
+import { QUERY_CANCELED, stepsOf } from "./steps.js";
 
 /** A vacuum reads the whole index of the ids. So it is due only after a share of the log. */
 const VACUUMS_MAX = 32;
 const VACUUM_EVENTS_MIN = 2_000;
-const TABLES = ["events", "index_terms", "index_lists"].map((name) => `sealane_audit.${name}`);
+const TABLES = ["events", "tallies", "index_terms", "index_lists"].map((name) => `sealane_audit.${name}`);
 /** To shorten a file, it would take a lock that stops the writers. */
 const VACUUM = `vacuum (skip_locked, truncate false) ${TABLES.join(", ")}`;
 
 /** After how many expired events a log of this length needs the next vacuum. */
 export function eventsPerVacuum(numbered: number): number {
   return Math.max(VACUUM_EVENTS_MIN, Math.ceil(numbered / VACUUMS_MAX));
+}
+
+/** Packs the events without content up to the number `last`, whoever has taken their content. */
+export async function pack(log: OpenLog, last: number): Promise<void> {
+  // An event of a long transaction has a lower id than those before it.
+  const sql = `select coalesce(max(id), 0) as top from numbered($1::bigint - ${BATCH_EVENTS_MAX}, $1::bigint)`;
+  const [{ top = 0 } = {}] = await log.query<{ top: number }>(sql, last);
+  let step: { next: number | null; packed: number } = { next: 0, packed: 0 };
+  let packed = 0;
+  while (step.next !== null)
+    for await (step of stepsOf<typeof step>(log, "pack_step($1::bigint, $2::bigint)", step.next, top))
+      packed += step.packed;
+  if (packed >= eventsPerVacuum(last)) await log.vacuum();
 }
 
 /**

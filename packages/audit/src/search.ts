@@ -10,7 +10,8 @@ import type { Found } from "./stored.js";
 const SEARCH_EVENTS_MAX = 50_000;
 const INDEXED_EVENTS_MAX = 4_000_000;
 /** The limit keeps the planner to the index, whatever the statistics say. */
-const EVENT = "lateral (select * from events where id = n.id limit 1) as e";
+const EVENT = "lateral (select * from event_with(n.id) limit 1) as e";
+const UNPACKED_EVENT = "lateral (select * from events where id = n.id limit 1) as e";
 
 /** The ids of events from `first` on, and below `end`. */
 export interface Ids {
@@ -56,7 +57,8 @@ export function textsSql(parameter: string): string {
 /**
  * Looks at the events with the numbers up to `last`, in steps and in their order.
  * @param sql - More columns, and a condition. The event is `e`, and the values are `$3` and `$4`.
- * Each event that meets the condition must have one of the clues. Without clues, it reads all.
+ * Each event that meets the condition must have one of the clues. Without clues, it reads all that
+ * have content, and needs no migrated log.
  */
 export async function* search<More>(
   query: Query,
@@ -66,7 +68,8 @@ export async function* search<More>(
 ): AsyncGenerator<readonly (Found & More)[], void> {
   const { where, clues } = sql;
   const columns = ["n.number", "n.id", sql.columns].filter(Boolean).join(", ");
-  const select = (source: string) => `select ${columns} from ${source}, ${EVENT} where ${where} order by 1`;
+  const event = clues === undefined ? UNPACKED_EVENT : EVENT;
+  const select = (source: string) => `select ${columns} from ${source}, ${event} where ${where} order by 1`;
   for (let first = 1, most = INDEXED_EVENTS_MAX; first <= last; ) {
     const range = [first, Math.min(last, first + most - 1)];
     const [step] = clues === undefined ? [] : await query<Step>(stepSql(clues), ...range, ...values);

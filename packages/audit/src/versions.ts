@@ -4,9 +4,12 @@ import { randomUUID } from "node:crypto";
 import type { OpenLog } from "./log.js";
 import { isMigrated } from "./migrated.js";
 import { stepsOf } from "./steps.js";
+import { numberedIn } from "./stored.js";
 
 const IN_STEPS = "versions_step($1::int, $2::bigint, $3)";
+const FROM_SUMMARY = "kept_step($1::int, $2::bigint, $3)";
 const OF_VERSION_2 = "(select 'done' as outcome, array(select versions($1::int, $2::bigint)) as numbers) as step";
+const TABLES_SINCE = "select id from tables where ended is null or ended_at >= $1::timestamptz";
 
 /** A set of numbers of events, with one bit for each. It answers only for those up to `last`. */
 export class Versions {
@@ -26,15 +29,29 @@ export class Versions {
   }
 }
 
-/** Adds the events that hold the rows after the event `last` to `found`, and returns that. */
-export async function versionsOf(
-  log: OpenLog,
-  tableId: number,
-  last: number,
-  found = new Versions(last),
-): Promise<Versions> {
-  const call = (await isMigrated(log.query)) ? IN_STEPS : OF_VERSION_2;
+/** The events that hold the rows after the event `last`. */
+export async function versionsOf(log: OpenLog, tableId: number, last: number): Promise<Versions> {
+  const found = new Versions(last);
+  await collect(log, (await isMigrated(log.query)) ? IN_STEPS : OF_VERSION_2, tableId, last, found);
+  return found;
+}
+
+/** The events up to `last` that hold a row then or now. It continues from the last expiry. */
+export async function readKept(log: OpenLog, before: Date, last: number): Promise<Versions> {
+  const kept = new Versions(last);
+  for (const { id } of await log.query<{ id: number }>(TABLES_SINCE, before.toISOString()))
+    for (const end of new Set([last, await numberedIn(log.query)])) await collect(log, FROM_SUMMARY, id, end, kept);
+  return kept;
+}
+
+/** Lets the next expiry begin after the event `last` (sql/summaries.ts). */
+export async function summarize(log: OpenLog, before: Date, last: number): Promise<void> {
+  for (const { id } of await log.query<{ id: number }>(TABLES_SINCE, before.toISOString()))
+    for await (const _ of stepsOf(log, "summary_step($1::int, $2::bigint, $3)", id, last, randomUUID()));
+  for await (const _ of stepsOf(log, "drop_summaries_step($1::timestamptz)", before.toISOString()));
+}
+
+async function collect(log: OpenLog, call: string, tableId: number, last: number, found: Versions): Promise<void> {
   for await (const { numbers } of stepsOf<{ numbers: number[] | null }>(log, call, tableId, last, randomUUID()))
     for (const number of numbers ?? []) found.add(number);
-  return found;
 }

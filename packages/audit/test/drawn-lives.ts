@@ -6,7 +6,7 @@
 import { expect } from "vitest";
 import { isProven, lives, markOf, PEOPLES, schemaOf } from "./drawn-schemas.js";
 import { testLives } from "./lives.js";
-import { expectExactIndex } from "./terms.js";
+import { ALL_EVENTS, expectExactIndex } from "./terms.js";
 
 export function testDrawnLives(server, count: number): void {
   testLives("drawn lives from %i on", lives, count, (drawn) => new Life(server, drawn));
@@ -241,8 +241,8 @@ class Life {
 
   async events() {
     const sql = `select concat(id, ' ', at) as key, table_name as table, concat(before, after, data) as text, after::text as row,
-      md5(e::text) as whole, is_erasable is true as "wasRecorded" from sealane_audit.events as e where notice is null order by id`;
-    return (await this.database.owner.query(sql)).rows;
+      md5(e::text) as whole, is_erasable is true as "wasRecorded" from ${ALL_EVENTS} as e where notice is null order by id`;
+    return (await this.database.owner.query(`set local search_path = sealane_audit; ${sql}`))[1].rows;
   }
 
   /** A row is its `person`'s. While a table has none, it is anybody's who has once been that. */

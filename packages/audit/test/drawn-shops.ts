@@ -9,7 +9,7 @@ import fc from "fast-check";
 import { expect } from "vitest";
 import { KEEPABLE } from "../src/left.js";
 import { some, step, testLives } from "./lives.js";
-import { expectExactIndex } from "./terms.js";
+import { ALL_EVENTS, expectExactIndex } from "./terms.js";
 
 const USERS = [1, 2, 3];
 /** The packer of all items. Nobody erases this user. */
@@ -279,8 +279,8 @@ class Shop {
 
   async events() {
     const sql = `select id, table_name as table, concat(before, after) as text, md5(e::text) as whole
-      from sealane_audit.events as e where notice is null order by id`;
-    return (await this.database.owner.query(sql)).rows;
+      from ${ALL_EVENTS} as e where notice is null order by id`;
+    return (await this.database.owner.query(`set local search_path = sealane_audit; ${sql}`))[1].rows;
   }
 
   sql(text: string) {

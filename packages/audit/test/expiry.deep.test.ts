@@ -1,9 +1,12 @@
 /** How much room the log keeps under steady writing and expiry. */
 import { describe, expect, test } from "vitest";
+import { BUFFERS } from "./plans.js";
 import { useServer } from "./server.js";
 import { expectExactIndex, listOf } from "./terms.js";
 
 const [ROWS, ROUND_EVENTS] = [100, 6_000];
+const SIZES = `select sum(pg_total_relation_size(oid))::float8 as bytes, pg_total_relation_size('sealane_audit.events')::float8 as events
+  from pg_class where relkind = 'r' and relnamespace = 'sealane_audit'::regnamespace`;
 
 describe("expiry", () => {
   const { newDatabase, checked } = useServer();
@@ -15,11 +18,7 @@ describe("expiry", () => {
     const audit = await shop.open({ tables: { invoices: { person: "id" } } });
     await audit.baseline();
     await owner.query("alter table sealane_audit.events set (autovacuum_enabled = off)");
-    const size = async (): Promise<number> => {
-      const { rows } = await owner.query(`select sum(pg_total_relation_size(oid))::float8 as bytes from pg_class
-        where relkind = 'r' and relnamespace = 'sealane_audit'::regnamespace`);
-      return rows[0].bytes / ROUND_EVENTS;
-    };
+    const size = async (): Promise<number> => (await owner.query(SIZES)).rows[0].bytes / ROUND_EVENTS;
     const sizes = [];
     for (let round = 0; round < 4; round++) {
       await app.query("update invoices set cents = cents + 1;".repeat(ROUND_EVENTS / ROWS));
@@ -29,10 +28,43 @@ describe("expiry", () => {
       sizes.push({ written, expired: await size() });
     }
     expect(sizes[0].expired).toBeLessThan(1.2 * sizes[0].written);
-    expect((sizes[3].expired - sizes[1].expired) / 2).toBeLessThan(250);
+    expect((sizes[3].expired - sizes[1].expired) / 2).toBeLessThan(150);
     expect(await checked(audit)).toMatchObject({ problems: 0, expired: 4 * ROUND_EVENTS + ROWS });
     expect(await listOf(audit.history("invoices", 1))).toHaveLength((4 * ROUND_EVENTS) / ROWS + 1);
     await expectExactIndex(shop);
+  }, 600_000);
+
+  test("in the tenth year an expiry costs what it did in the fourth", async () => {
+    const [rows, yearEvents] = [2_048, 8_192];
+    const { app, owner, open } = await newDatabase(`create table invoices (id int primary key, cents int);
+      insert into invoices select generate_series(1, ${rows}), 0`);
+    await owner.query("alter system set autovacuum = off");
+    await owner.query("select pg_reload_conf()");
+    const audit = await open({ database: owner, tables: { invoices: { person: "id" } } });
+    await audit.baseline();
+    async function buffers(): Promise<number> {
+      for (const each of [app, owner]) await each.query("select pg_stat_force_next_flush()");
+      return (await owner.query(BUFFERS)).rows[0].count;
+    }
+    const years = [];
+    for (let year = 1; year <= 10; year++) {
+      await audit.flush();
+      const before = new Date();
+      await app.query(`delete from invoices; insert into invoices select ${year * rows} + generate_series(1, ${rows}), 0;
+        update invoices set cents = 1; update invoices set cents = 2`);
+      await audit.flush();
+      const start = await buffers();
+      await audit.expire({ before });
+      const used = (await buffers()) - start;
+      await owner.query("vacuum (truncate false)");
+      const [sizes] = (await owner.query(SIZES)).rows;
+      years.push({ used, ...sizes });
+    }
+    const growthOf = (name: string) => (years[9][name] - years[3][name]) / (6 * yearEvents);
+    expect(years[9].used).toBeLessThan(1.3 * years[3].used);
+    expect(growthOf("events")).toBeLessThan(20);
+    expect(growthOf("bytes")).toBeLessThan(150);
+    expect(await checked(audit, { full: true })).toMatchObject({ problems: 0 });
   }, 600_000);
 
   test("it finds more events than one statement takes, and so does history without the index", async () => {

@@ -282,11 +282,15 @@ describe("beside an application", () => {
     await checked(logs[0]);
     await source.app.query("insert into users (note) values ('last')");
     await expect.poll(async () => (await target.app.query("select from users")).rowCount).toBe(2);
-    await target.owner.query("drop subscription following");
-    for (const audit of logs) {
+    for (const audit of logs)
       expect((await exported(audit)).changes.map(({ after }) => after.note)).toEqual(["copied", "streamed", "last"]);
-      expect(await audit.check()).toMatchObject(CLEAN);
-    }
+    await logs[0].expire({ before: new Date() });
+    await source.app.query("delete from users");
+    await expect.poll(async () => (await target.app.query("select from users")).rowCount).toBe(0);
+    await target.owner.query("drop subscription following");
+    for (const [packs, { owner }] of [target, source].entries())
+      expect((await owner.query("table sealane_audit.packs")).rowCount).toBe(packs);
+    for (const audit of logs) expect(await checked(audit)).toMatchObject(CLEAN);
   });
 
   test("a baseline in many steps is exact, although rows move meanwhile", async () => {

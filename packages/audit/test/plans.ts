@@ -10,7 +10,7 @@ const shopSql = (customers: number) => `create table addresses (id int primary k
   insert into customers select id, street, id from addresses;
   insert into invoices select n, 1 + n % ${customers}, 0 from generate_series(1, ${2 * customers}) as n`;
 const tables = { addresses: { person: "id" }, customers: { person: "id" }, invoices: { person: "customer" } };
-const BUFFERS = `select sum(pg_stat_get_blocks_fetched(oid))::int as count from pg_class
+export const BUFFERS = `select sum(pg_stat_get_blocks_fetched(oid))::int as count from pg_class
   where relnamespace::regnamespace::text in ('sealane_audit', 'public', 'pg_toast')`;
 /** A nested loop over rows in memory needs no buffer, so the plans of slow statements count too. */
 const EXPLAIN = [

@@ -1,6 +1,8 @@
 /** What the tests of the index share. */
 import { expect } from "vitest";
 
+export const ALL_EVENTS = "(table events union all select * from packed_among('[0,)'))";
+
 /** The index must have no term that its events have lost, and lack none that they have. */
 export async function expectExactIndex({ owner }): Promise<void> {
   const [, { rows }] = await owner.query(`set local search_path = sealane_audit;

@@ -162,6 +162,16 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   expect(await audit.erase("17", north)).toBe(3);
   const report = { erased: 2, expired: 1, problems: 0 };
   expect(await Promise.all([audit.check(), old.check()])).toMatchObject([report, report]);
+
+  // The next expiry packs what that release has expired.
+  await database.exec("delete from south.customers");
+  await audit.flush();
+  await audit.check();
+  const before = new Date();
+  expect(await old.expire({ before })).toMatchObject({ expired: 3 });
+  expect(await audit.expire({ before })).toMatchObject({ expired: 0 });
+  expect((await database.query("select from sealane_audit.events where depth = 3")).rows).toEqual([]);
+  expect(await audit.check()).toMatchObject({ ...report, expired: 4 });
 });
 
 test.each(["0.3.0", "0.4.0"])("erase and holds find an address among the events of %s", async (release) => {

@@ -136,7 +136,7 @@ export const INDEXING = `
         notice is null and case when digest is null then coalesce(depth, ${DEPTH.whole}) > ${DEPTH.head} else event is not null end as has_content,
         coalesce(table_id, case when digest is not null or cardinality(persons) > 2 or data ^@ '{"table" : ' or data ^@ '{"at" : '
           then ${LIST.release030} else ${LIST.programs} end) as list
-      from numbered(low, high) as n, lateral (select * from events where id = n.id limit 1) as e
+      from numbered(low, high) as n, lateral (select * from event_with(n.id) limit 1) as e
     ), terms as (
       insert into index_terms select low, hash & bits, array_agg(hash), array_agg((number - start)::smallint)
       from (${TERMS} offset 0) as terms group by 2
@@ -194,7 +194,7 @@ export const INDEXING = `
   begin
     return query with own as materialized (
       select ${TERM_COLUMNS} from (select * from json_to_recordset(given) as one (id bigint, number bigint)
-        where exists (select from part_of(number)) offset 0) as n, lateral (select * from events where id = n.id limit 1) as e
+        where exists (select from part_of(number)) offset 0) as n, lateral (select * from event_with(n.id) limit 1) as e
     ) select array[number, hash] from (${TERMS}) as terms;
   end $$;
   create function sealane_audit.part_of(number bigint) returns setof index_parts language sql stable as $$

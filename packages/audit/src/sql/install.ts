@@ -9,8 +9,11 @@ import { MASK_KEY } from "./masking.js";
 import { MENDING } from "./mending.js";
 import { NOTING } from "./noting.js";
 import { NUMBERING } from "./numbering.js";
+import { PACKING, PACKS_TABLE } from "./packing.js";
 import { PERSONS } from "./persons.js";
+import { adoptSql } from "./rights.js";
 import { LOCK_BRIEFLY, SESSION } from "./session.js";
+import { SUMMARIES, SUMMARIES_TABLES } from "./summaries.js";
 import { FEW_STATISTICS, REFUSE_REPLICATED, SCHEMA_VERSION, TO_VERSION_2, VERSION_1 } from "./tables.js";
 import { WATCHING } from "./watching.js";
 
@@ -27,6 +30,8 @@ const FUNCTIONS = [
   INDEXING,
   FINDING,
   FORGETTING,
+  PACKING,
+  SUMMARIES,
 ]
   .join("\n")
   .replace(/^ {2}create (?=function|procedure)/gm, "  create or replace ");
@@ -95,6 +100,8 @@ begin
   existing := array(select oid from pg_class where relnamespace = 'sealane_audit'::regnamespace);
   ${INDEX_TABLES}
   ${COMPARING_TABLES}
+  ${PACKS_TABLE}
+  ${SUMMARIES_TABLES}
   ${FUNCTIONS}
   create or replace function sealane_audit.schema_version() returns int language sql as 'select ${SCHEMA_VERSION}';
   if found_version >= 'select 2' then
@@ -103,6 +110,7 @@ begin
     insert into state (version) values (${SCHEMA_VERSION}); ${REVOKE}
   end if;
   ${INDEX_RIGHTS}
+  ${adoptSql({ tables: ["packs", "summaries", "summary_parts"], functions: [], types: [] })}
   ${FEW_STATISTICS}
   ${MASK_KEY}
   ${GRANT}

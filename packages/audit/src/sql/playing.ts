@@ -36,10 +36,13 @@ const IS_LATER = "(excluded.rank, excluded.id) > (own.rank, own.id) or own.id is
 const IS_CLEARING = "what = 'truncate' and copies = 0";
 
 export const PLAYING = `
+  -- The first "most" events with these ids are among those that it returns.
   create function sealane_audit.played_by_id(ids int8multirange, most bigint) returns setof played language sql stable as $$
-    select e.* from unnest(ids) as span, lateral (
+    (select e.* from unnest(ids) as span, lateral (
       select id, null::bigint, table_id, what, from_tag, to_tag, copies, rank from events
-      where id >= lower(span) and id < coalesce(upper(span), 9223372036854775807) order by id limit most) as e limit most
+      where id >= lower(span) and id < coalesce(upper(span), 9223372036854775807) order by id limit most) as e limit most)
+    union all (select e.* from unnest(ids) as span, lateral (
+      select id, null::bigint, table_id, what, from_tag, to_tag, copies, rank from packed_among(span) offset 0) as e limit most)
   $$;
   -- Where the index has no part, it also returns the events of other tables.
   create function sealane_audit.played_by_number(which int, low bigint, high bigint) returns setof played language sql stable as $$
@@ -47,7 +50,7 @@ export const PLAYING = `
       select * from in_lists(jsonb_build_object(which, null), false, '{(,)}', low, high) union all
       select own.* from unnest(unindexed('{}', low, high)) as span, numbered(lower(span), upper(span) - 1) as own
     ) as n, lateral (
-      select id, n.number, table_id, what, from_tag, to_tag, copies, rank from events where id = n.id limit 1) as e
+      select id, n.number, table_id, what, from_tag, to_tag, copies, rank from event_with(n.id) limit 1) as e
   $$;
 
   -- What each event does to each of its tags.
@@ -114,9 +117,8 @@ export const PLAYING = `
   declare
     own played[]; ids int8multirange; fillable int8multirange; rest int8multirange := p.unread;
   begin
-    select array_agg(e) filter (where table_id = p.table_id), range_agg(int8range(id, id + 1)), count(*) = step_events(),
-        (select range_agg(span) from (select unnest(h.ids) from holes as h union all select int8range(high + 1, null) from state) as spans (span))
-      into own, ids, is_behind, fillable from played_by_id(rest, step_events()) as e;
+    select array_agg(e::played) filter (where table_id = p.table_id), range_agg(int8range(id, id + 1)), count(*) = step_events(), unnumbered_ids()
+      into own, ids, is_behind, fillable from (select * from played_by_id(rest, step_events()) order by id limit step_events()) as e;
     if is_behind then fillable := fillable + int8multirange(int8range(upper(ids), null)); end if;
     if own is not null then p := add_to_tallies(p, own); end if;
     p.unread := rest * fillable - coalesce(ids, '{}');

@@ -14,6 +14,8 @@ export function adoptSql(added: Readonly<Record<"tables" | "functions" | "types"
     ...functions.map((name) => `function ${name}`),
     ...types.map((name) => `type ${name}`),
   ];
+  const forFunctions = (verb: string, preposition: string): string =>
+    functions.length === 0 ? "" : `${verb} on function ${functions} ${preposition} %1$s`;
   return `
   declare
     log_owner regrole := (select proowner from pg_proc where oid = 'take'::regproc);
@@ -28,10 +30,10 @@ export function adoptSql(added: Readonly<Record<"tables" | "functions" | "types"
       select relacl from pg_class where oid = any('{${tables}}'::regclass[])
       union all select proacl from pg_proc where oid = any('{${functions}}'::regproc[])
     ) as objects (acl), aclexplode(acl) where grantee not in (0, log_owner) loop
-      execute format('revoke all on ${tables} from %1$s; revoke all on function ${functions} from %1$s', own);
+      execute format('revoke all on ${tables} from %1$s; ${forFunctions("revoke all", "from")}', own);
     end loop;
     for own in select grantee::regrole from pg_proc, aclexplode(proacl) where oid = 'take'::regproc and grantee <> 0 loop
-      execute format('grant select on ${tables} to %1$s; grant execute on function ${functions} to %1$s', own);
+      execute format('grant select on ${tables} to %1$s; ${forFunctions("grant execute", "to")}', own);
     end loop;
   end;`;
 }
