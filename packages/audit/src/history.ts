@@ -39,7 +39,9 @@ async function* idsOf({ query, signal }: OpenLog, subject: Subject, tag: string)
   const where = `notice is null and table_id = any(array(select id from tables where id = ${subject.id} or settings->>'table' = $4))
     and (decode($3, 'base64') in (from_tag, to_tag) or (what = 'truncate' and copies = 0))`;
   const bounds = `select numbered, coalesce((select waiting(1)), high + 1) as "firstWaiting" from state`;
-  const [{ numbered = 0, firstWaiting = 0 } = {}] = (await isMigrated(query))
+  const hasIndex = await isMigrated(query);
+  const packed = `union all select id from packed_among(int8range($1::bigint, $2::bigint)) where ${where}`;
+  const [{ numbered = 0, firstWaiting = 0 } = {}] = hasIndex
     ? await query<{ numbered: number; firstWaiting: number }>(bounds)
     : [];
   const clues = { ...actionClues("truncate"), tags: "array[encode(decode($3, 'base64'), 'hex')]" };
@@ -52,8 +54,9 @@ async function* idsOf({ query, signal }: OpenLog, subject: Subject, tag: string)
   for (let first: number | null = firstWaiting; first !== null; ) {
     signal.throwIfAborted();
     const [step]: readonly { ids: number[]; next: number | null }[] = await query(
-      `select (select min(id) from events where id >= $2::bigint) as next,
-         array(select id from events where id >= $1::bigint and id < $2::bigint and ${where} order by id) as ids`,
+      `select least((select min(id) from events where id >= $2::bigint)
+           ${hasIndex ? ", (select id from packed_among(int8range($2::bigint, null)) limit 1)" : ""}) as next,
+         array(select id from events where id >= $1::bigint and id < $2::bigint and ${where} ${hasIndex ? packed : ""} order by id) as ids`,
       first,
       first + SEARCH_IDS_MAX,
       tag,

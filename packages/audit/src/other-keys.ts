@@ -95,12 +95,15 @@ async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promi
   const others = await query<Facts>(
     `with settled as (
        select id from ${eventsSql(actionClues("settled"))} as e where table_id = $2::int and what = 'settled' and notice is not null
+     ), bounds as materialized (
+       select coalesce((select max(id) from settled where id < $1::bigint), 0) as low,
+         coalesce((select min(id) from settled where id > $1::bigint), (select max(id) from events)) as top
      ), compared as (
        select id, sign(copies) as side, case when ${HAS_CONTENT} then array(
          select one from unnest(coalesce(after, before)) with ordinality as own (one, n) where not $3::jsonb @> to_jsonb(n)) end as rest
-       from events as e where table_id = $2::int and what = 'found' and copies <> 0
-         and id between coalesce((select max(id) from settled where id < $1::bigint), 0)
-           and coalesce((select min(id) from settled where id > $1::bigint), (select max(id) from events))
+       from bounds, lateral (
+         select * from events where id between low and top union all select * from packed_among(int8range(low, top + 1))
+       ) as e where table_id = $2::int and what = 'found' and copies <> 0
      ), opposite as (
        select id, other.rest, other.rest = own.rest as is_same from compared as other, (select side, rest from compared where id = $1::bigint) as own
        where other.side <> own.side and other.rest is not null

@@ -48,7 +48,7 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
   create function sealane_audit.state_sql(s jsonb) returns text language sql stable as $$
     select format('left join lateral (
         select case when e.after is not null then array[%s]::text[] end as was, e.persons[1] as was_of, e.depth < 4 as is_erased
-        from events as e where id = l.id and may_go_on() limit 1) as state on true',
+        from event_with(l.id) as e where l.id is not null and may_go_on() limit 1) as state on true',
       string_agg(case when name is null then 'null'
         else format('case when cardinality(e.after) < %1$s then %2$L else e.after[%1$s] end', n, fill) end, ', ' order by n))
     from generate_series(1, (s->>'top')::int) as n left join logged_in(s) on slot = n

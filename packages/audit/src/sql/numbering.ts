@@ -128,6 +128,7 @@ export const NUMBERING = `
     update batches set mark = coalesce(recorded_mark, mark) where last = recorded;
     update state set place = place();
     perform renumbered();
+    perform unpack_unnumbered();
     perform announce('restore', jsonb_build_object('events', spans), actor => actor, more => more)
       from jsonb_array_elements(lost) as spans;
   end $$;`;
