@@ -75,7 +75,8 @@ type Part = { measures: Measure[]; verdicts: Verdict[] };
  * Each transaction of pgbench changes four rows. The relay runs meanwhile, and sends all events.
  */
 async function pgbench({ postgres, newDatabase, open }: Bench, isQuick: boolean): Promise<Part> {
-  const transactions = isQuick ? 1_000 : 3_000;
+  // The index merges its parts after 32,768 events. So each round has that work once.
+  const transactions = isQuick ? 1_000 : 8_192;
   const contestants = [];
   for (const [contestant, setUp] of Object.entries(CONTESTANTS)) {
     const { name, pool } = await newDatabase();

@@ -16,6 +16,7 @@
  */
 import { DEPTH } from "@sealane/receipt/audit";
 import { BATCH_EVENTS_MAX } from "../limits.js";
+import { BLOCK_IDS } from "./packing.js";
 import { adoptSql } from "./rights.js";
 import { BY_INDEX, OWN_PATH } from "./settings.js";
 
@@ -136,7 +137,12 @@ export const INDEXING = `
         notice is null and case when digest is null then coalesce(depth, ${DEPTH.whole}) > ${DEPTH.head} else event is not null end as has_content,
         coalesce(table_id, case when digest is not null or cardinality(persons) > 2 or data ^@ '{"table" : ' or data ^@ '{"at" : '
           then ${LIST.release030} else ${LIST.programs} end) as list
-      from numbered(low, high) as n, lateral (select * from event_with(n.id) limit 1) as e
+      -- One walk for each span of ids costs much less than a search for each id.
+      from (select number - id as shift, unnest(id_spans(array_agg(id order by id))) as span
+        from numbered(low, high) where id is not null group by 1) as spans, lateral (
+          select * from events where id >= lower(span) and id < upper(span) union all
+          select * from packed_among(span) where lower(span) < (select max(base) + ${BLOCK_IDS} from packs) offset 0
+        ) as e, lateral (select e.id, e.id + shift as number) as n
     ), terms as (
       insert into index_terms select low, hash & bits, array_agg(hash), array_agg((number - start)::smallint)
       from (${TERMS} offset 0) as terms group by 2
