@@ -18,7 +18,7 @@ import { DEPTH } from "@sealane/receipt/audit";
 import { BATCH_EVENTS_MAX } from "../limits.js";
 import { BLOCK_IDS } from "./packing.js";
 import { adoptSql } from "./rights.js";
-import { BY_INDEX, OWN_PATH } from "./settings.js";
+import { BY_INDEX, ONE_PLAN, OWN_PATH } from "./settings.js";
 
 /** A place fits into a `smallint`. */
 export const WINDOW_EVENTS = 32_768;
@@ -128,7 +128,7 @@ export const INDEXING = `
     delete from index_parts where first between low and high;
   end $$;
 
-  create function sealane_audit.add_part(low bigint, high bigint) returns void language plpgsql ${BY_INDEX} as $$
+  create function sealane_audit.add_part(low bigint, high bigint) returns void language plpgsql ${ONE_PLAN} as $$
   declare
     slots jsonb := indexed_slots(); bits int := mask_for(high - low + 1); start bigint := ${windowSql("low")};
   begin

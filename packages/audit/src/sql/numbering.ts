@@ -6,13 +6,11 @@
  * batches look into. A hole is closed when each transaction that could fill it has ended.
  */
 import { BATCH_EVENTS_MAX, BATCH_NOTICE_BYTES_MAX } from "../limits.js";
-import { BY_INDEX, OWN_PATH } from "./settings.js";
+import { ONE_PLAN, OWN_PATH } from "./settings.js";
 
 /** The SQLSTATE with which a database says that the ledger has another history of its log. */
 export const NOT_THE_LOG = "SL001";
 
-/** Each statement is planned once, and takes an index even if its table is empty then. */
-const ONE_PLAN = `${BY_INDEX} set plan_cache_mode = force_generic_plan`;
 const NOTICE_BYTES = "octet_length(notice) + 1000";
 
 /** The first events without a number. The first of the columns must be `id`. */

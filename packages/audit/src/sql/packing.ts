@@ -12,7 +12,7 @@
  * readers take the same one: that in `events`, or else the first in the packs.
  */
 import { DEPTH } from "@sealane/receipt/audit";
-import { BY_INDEX } from "./settings.js";
+import { BY_INDEX, ONE_PLAN } from "./settings.js";
 
 export const BLOCK_IDS = 256;
 /** A pack stays below 2 kB, so PostgreSQL neither compresses it nor stores it elsewhere. */
@@ -73,7 +73,6 @@ const ABSENT = Object.entries(UNPACKED).flatMap(([name, sql]) => (sql.startsWith
 const FITS = `depth = ${DEPTH.head} and num_nonnulls(${ABSENT}) = 0 and length(salt) = ${SEED_BYTES}
   and (${TAG_BYTES} = all(array[length(from_tag), length(to_tag)])) is not false`;
 const SHARED = "base, is_erasable, keeps_tag, table_id, copies, what, table_name, from_tag is null, to_tag is null";
-const ONE_PLAN = `${BY_INDEX} set plan_cache_mode = force_generic_plan`;
 
 export const PACKING = `
   -- Call it with "limit 1". It then looks into the packs only if it must.

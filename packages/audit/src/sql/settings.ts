@@ -14,3 +14,6 @@ export const SHORT_WAITS = "set lock_timeout = 100";
 
 /** The planner gets no choice, whatever the statistics say. */
 export const BY_INDEX = "set enable_seqscan = off set enable_bitmapscan = off set jit = off";
+
+/** Each statement is planned once, and takes an index even if its table is empty then. */
+export const ONE_PLAN = `${BY_INDEX} set plan_cache_mode = force_generic_plan`;
