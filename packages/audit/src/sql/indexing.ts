@@ -51,7 +51,9 @@ export const INDEX_TABLES = `
     has_content boolean not null, width int,
     shown text, -- if they have no recorded person, their layout up to the end of its slots
     base bigint not null, ids smallint[] not null, -- an id is the sum of both
-    places smallint[] not null, primary key (part, list, n)
+    places smallint[] not null,
+    has_before boolean not null, -- they have changed or removed a row
+    primary key (part, list, n)
   );
   -- Statistics would keep samples of erased terms, and no plan needs them.
   alter table index_terms alter hashes set statistics 0, alter places set statistics 0;
@@ -133,7 +135,7 @@ export const INDEXING = `
     slots jsonb := indexed_slots(); bits int := mask_for(high - low + 1); start bigint := ${windowSql("low")};
   begin
     with own as materialized (
-      select ${TERM_COLUMNS}, n.id, case when is_erasable is not true and notice is null then layout end as layout,
+      select ${TERM_COLUMNS}, n.id, case when is_erasable is not true and notice is null then coalesce(layout, '') end as layout,
         notice is null and case when digest is null then coalesce(depth, ${DEPTH.whole}) > ${DEPTH.head} else event is not null end as has_content,
         coalesce(table_id, case when digest is not null or cardinality(persons) > 2 or data ^@ '{"table" : ' or data ^@ '{"at" : '
           then ${LIST.release030} else ${LIST.programs} end) as list
@@ -148,8 +150,9 @@ export const INDEXING = `
       from (${TERMS} offset 0) as terms group by 2
     ), lists as (
       insert into index_lists select low, list, row_number() over (), has_content, max(cardinality(coalesce(after, before))),
-        split_part(layout, ']', 1), id & -${WINDOW_EVENTS}, array_agg((id & ${WINDOW_EVENTS - 1})::smallint), array_agg((number - start)::smallint)
-      from own group by list, has_content, layout, 7 returning cardinality(ids) as events
+        split_part(layout, ']', 1), id & -${WINDOW_EVENTS}, array_agg((id & ${WINDOW_EVENTS - 1})::smallint), array_agg((number - start)::smallint),
+        before is not null
+      from own group by list, has_content, layout, 7, 10 returning cardinality(ids) as events
     )
     insert into index_parts select low, high, bits, coalesce(sum(events), 0) <= high - low from lists;
   end $$;
@@ -163,7 +166,7 @@ export const INDEXING = `
     insert into index_terms select low, hash & bits, array_agg(hash), array_agg(place)
     from (select unnest(hashes) as hash, unnest(places) as place from old) as terms group by 2;
     with old as (delete from index_lists where part between low and high returning *)
-    insert into index_lists select low, list, row_number() over (order by list), has_content, width, shown, base, ids, places from old;
+    insert into index_lists select low, list, row_number() over (order by list), has_content, width, shown, base, ids, places, has_before from old;
     with old as (delete from index_parts where first between low and high returning *)
     insert into index_parts select low, high, bits, bool_or(has_lost), bool_or(is_stale), sum(stripped) from old;
   end $$;
