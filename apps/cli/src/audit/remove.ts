@@ -64,7 +64,8 @@ function erasureLines({ kind, erased, tables, left, isComplete }: Erasure, dryRu
   const ofKind = dryRun && kind !== null ? ` of the kind ${JSON.stringify(kind)}` : "";
   const done = `${dryRun ? "would erase" : "erased"} ${counted(erased, "event")}${ofKind}`;
   const others = left.reduce((sum, { events }) => sum + events, 0);
-  const rest = others === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${counted(others, "other event")}`;
+  const amount = left.some(({ events }) => events === 0) ? "other events" : counted(others, "other event");
+  const rest = left.length === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${amount}`;
   const leftLines = left.flatMap((each) => {
     const [what] = each.events === 0 ? [`  ${each.table ?? "the log"}`] : countLines([each]);
     return [`${what} ${each.mayBeOwn ? "NOT ERASED" : "left"}`, `    ${each.advice}${hintFor(each.why)}`];
