@@ -402,7 +402,9 @@ describe.concurrent("without a guess", () => {
     expect(await expire()).toEqual({ expired: 0, held: 2 });
 
     // An interrupted declaration leaves the content of erased events in place.
-    await copy.owner.query("update sealane_audit.events set depth = null where depth = 3");
+    await copy.owner.query(`set local search_path = sealane_audit;
+      insert into events overriding system value select * from packed_among('[0,)');
+      update events set depth = null where depth = 3`);
     await expect(next.erase("9")).rejects.toMatchObject({
       code: "undone",
       message: expect.stringContaining("--restored"),
