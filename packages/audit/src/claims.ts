@@ -5,7 +5,7 @@
 
 import { DEPTH } from "@sealane/receipt/audit";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
-import { type Clues, scopeOf, textsSql } from "./search.js";
+import { type Clues, NO_SLOTS, scopeOf, textsSql } from "./search.js";
 import { fold, foldSql } from "./spellings.js";
 import { LIST, SCOPE } from "./sql/indexing.js";
 
@@ -18,9 +18,6 @@ export const TABLE_ID = `coalesce(e.table_id, case when ${IS_OLD} then table_of(
 const IS_CHANGE = `case when ${IS_OLD}
   then (json_typeof(old_rows(e)->'before') = 'object' and json_typeof(old_rows(e)->'after') = 'object') is true
   else e.before is not null and e.after is not null end`;
-
-/** The slots of a layout end before its first "]", so they never fit this pattern. */
-const NO_SLOTS = "]";
 
 /** What `factsSql` reads. */
 export interface Facts {
@@ -104,20 +101,34 @@ export function mayClaimSql(kinds: Kinds): string {
     or (${IS_OLD} and strpos(coalesce(e.event, e.data), btrim(to_json($3::text)::text, '"')) > 0))`;
 }
 
-/** Each event has one of these if it meets `mayClaimSql`, and has a claim. */
-export function claimClues(kinds: Kinds): Clues {
-  const values = { sql: "array[$3::text]", scopes: [SCOPE.person, SCOPE.who, ...scopesOf(kinds)] };
+/** Says whether a search needs the events that have its value only in this column. */
+export type IsSought = (column: Column) => boolean;
+
+/**
+ * Each event has one of these if it meets `mayClaimSql`, and has a claim.
+ * @param sql - The values, as a `text[]`.
+ */
+export function claimClues(kinds: Kinds, isSought?: IsSought, sql = "array[$3::text]"): Clues {
+  const values = { sql, scopes: [SCOPE.person, SCOPE.who, ...scopesOf(kinds, isSought)] };
   return { values, lists: [LIST.release030], lacking: readablePatterns(kinds) };
 }
 
 /** Each event has one of these if it meets `mayLinkSql`, and links a value. */
-export function linkClues(kinds: Kinds): Clues {
-  return { values: { sql: textsSql("$3"), scopes: [SCOPE.person, ...scopesOf(kinds)] }, lists: [LIST.release030] };
+export function linkClues(kinds: Kinds, isSought?: IsSought): Clues {
+  const values = { sql: textsSql("$3"), scopes: [SCOPE.person, ...scopesOf(kinds, isSought)] };
+  return { values, lists: [LIST.release030] };
 }
 
 /** The columns that can name a person, as the index calls them. */
-export function scopesOf(kinds: Kinds): number[] {
-  return [...kinds.tables.values()].flatMap(({ id, columns }) => columns.map(({ slot }) => scopeOf(id, slot)));
+export function scopesOf(kinds: Kinds, isSought: IsSought = () => true): number[] {
+  return [...kinds.tables.values()].flatMap(({ id, columns }) =>
+    columns.filter(isSought).map(({ slot }) => scopeOf(id, slot)),
+  );
+}
+
+/** Any other column is a mere foreign key, in which millions of rows can have the same value. */
+export function namesRow(column: Column): boolean {
+  return column.role !== "other" || column.isUnique || isOwnKey(column);
 }
 
 /** For each table with persons, a pattern that fits the slots of the events that show theirs. */

@@ -57,7 +57,7 @@ async function nameOtherValues(
   // Only the erasure of that other key has to decide about its events without a kind.
   const judge = judgeFor(kinds, target, { kind, withoutKind });
   const eventsUnder: Changed<Match>["eventsUnder"] = async (value) =>
-    (await findMatches(log, kinds, value, last)).matches.flatMap((match) => {
+    (await findMatches(log, kinds, value, last, target)).matches.flatMap((match) => {
       const verdict = verdictOn(match, judge);
       if (verdict === undefined || !isSerious(verdict)) return [];
       return [[match, verdict.why === "erase" ? verdict.claim.otherValue : undefined]];

@@ -54,7 +54,14 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   const isQuiet = await awaitWriters(log);
   await flush(log, log.signal);
   const [kinds, holds, last] = [await readIndexedKinds(log), await readHolds(query), await numberedIn(query)];
-  const { matches, unreadable } = await findMatches(log, kinds, person, last);
+  const named = options.kind === undefined ? [] : kinds.named(options.kind);
+  const { matches, unreadable } = await findMatches(
+    log,
+    kinds,
+    person,
+    last,
+    named.length === 1 ? named[0] : undefined,
+  );
   const target = await findTarget(log, kinds, person, matches, options);
   const judge = judgeFor(kinds, target, options);
 

@@ -24,7 +24,7 @@ import {
   readReferrers,
   STEPS_MAX,
 } from "./references.js";
-import { eventsSql, tableClues } from "./search.js";
+import { eventsSql, personlessClues } from "./search.js";
 
 /** The trigger has recorded no person, and no later setting changes that. */
 const HAS_NO_OWNER = "e.is_erasable is not true";
@@ -76,7 +76,7 @@ export async function heldRows(
       // A row that shows a person of this kind is judged by that.
       const peers = personsOf(goal).filter((column) => column.role === "person" && isOfKind(kinds, column, kind));
       const cells = peers.map(({ slot, name }) => cellsSql([{ slot, names: [name] }]));
-      const sql = `select id from ${eventsSql(tableClues(goal.tables))} as e where ${inTablesSql(goal.tables)} and notice is null and ${HAS_NO_OWNER}
+      const sql = `select id from ${eventsSql(personlessClues(goal.tables))} as e where ${inTablesSql(goal.tables)} and notice is null and ${HAS_NO_OWNER}
         and coalesce(${[...cells, "null"].join(", ")}) is null`;
       for (const { id } of await slowQuery<{ id: number }>(sql)) ids.add(id);
     } else for (const end of [goal, ...sources.filter(isChild)]) for (const { id } of end.tables) tables.add(id);

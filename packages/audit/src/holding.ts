@@ -1,12 +1,13 @@
 /** Begins and ends holds. `holds.ts` says what they cover. */
 
-import { claimClues, claimsOn, type Facts, factsSql, HAS_CONTENT, mayClaimSql, oldColumnsOf } from "./claims.js";
+import { claimClues, claimsOn, type Facts, factsSql, mayClaimSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
-import { readCover, readHolds } from "./holds.js";
+import { readHolds } from "./holds.js";
 import type { Kinds } from "./kinds.js";
 import { listed, type Note, type OpenLog, signed } from "./log.js";
-import { type DryRun, type TableCount, Tally } from "./removal.js";
+import { keptOnlyBy } from "./released.js";
+import type { DryRun, TableCount } from "./removal.js";
 import { search } from "./search.js";
 import { readIndexedKinds } from "./searchable.js";
 import { numberedIn } from "./stored.js";
@@ -20,7 +21,7 @@ export interface Hold extends Note {
 }
 
 export interface ReleaseOptions extends Note, DryRun {
-  /** Gets the events that no other hold covers. To count them, the call reads the whole log. */
+  /** Gets the events that no other hold covers. The call then reads those of this hold. */
   readonly onReport?: (tables: readonly TableCount[]) => void;
 }
 
@@ -79,18 +80,4 @@ async function requirePerson(query: Query, kinds: Kinds, person: string, given: 
   const why =
     others.size === 0 ? "no event names this person" : `events name this person only with the kind ${listed(others)}`;
   throw new AuditError("ambiguous", `${why}. No hold was made`);
-}
-
-/** Counts the events that only this hold keeps. */
-async function keptOnlyBy(log: OpenLog, kinds: Kinds, name: string): Promise<TableCount[]> {
-  const { query } = log;
-  const holds = await readHolds(query);
-  const own = holds.find((hold) => hold.name === name);
-  const covers = await readCover(log, kinds, holds);
-  const tally = new Tally(kinds);
-  const sql = { columns: factsSql(kinds), where: `e.notice is null and ${HAS_CONTENT}` };
-  for await (const found of search<Facts>(query, await numberedIn(query), sql, null, oldColumnsOf(kinds)))
-    for (const event of found)
-      if (holds.every((hold) => covers(hold, event) === (hold === own))) tally.add(event.tableId);
-  return tally.counts;
 }

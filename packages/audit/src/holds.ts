@@ -1,7 +1,17 @@
 /** Says which events a hold covers. In doubt it covers an event, because that destroys nothing. */
 
 import { safeText } from "@sealane/wire";
-import { type Claim, claimsOn, type Facts, factsSql, linkClues, mayLinkSql, oldColumnsOf } from "./claims.js";
+import {
+  type Claim,
+  claimsOn,
+  type Facts,
+  factsSql,
+  type IsSought,
+  linkClues,
+  mayLinkSql,
+  namesRow,
+  oldColumnsOf,
+} from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
 import { heldRows } from "./held-rows.js";
@@ -36,7 +46,7 @@ interface HeldKey {
 }
 
 /** What the hold of a person reaches. */
-interface Reach {
+export interface Reach {
   /** Each key that the person may have had. The hold itself names the first. */
   readonly keys: [HeldKey, ...HeldKey[]];
   /** For each table, the events in which the log cannot tell this person from others. */
@@ -48,6 +58,15 @@ interface Reach {
 }
 
 export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly StoredHold[]): Promise<Covers> {
+  return coverOf(kinds, await readReaches(log, kinds, holds));
+}
+
+/** It has only the holds of persons. */
+export async function readReaches(
+  log: OpenLog,
+  kinds: Kinds,
+  holds: readonly StoredHold[],
+): Promise<Map<StoredHold, Reach>> {
   const { query } = log;
   const reaches = new Map<StoredHold, Reach>();
   for (const hold of holds) {
@@ -63,12 +82,25 @@ export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly Stor
     const references = await readReferences(log, kinds);
     for (const reach of reaches.values()) await followRows(log, kinds, last, references, reach);
   }
+  return reaches;
+}
+
+/** `released.ts` must search for each event that this covers. */
+export function coverOf(kinds: Kinds, reaches: ReadonlyMap<StoredHold, Reach>): Covers {
   return (hold, event) => {
     const reach = reaches.get(hold);
-    if (reach === undefined) return coversTable(kinds, hold.table_name, event);
-    const isUnjudged = reach.tables.get(event.tableId)?.some(({ first, end }) => first <= event.id && event.id < end);
-    return isUnjudged === true || reach.beside.has(event.id) || claims(kinds, reach, event);
+    if (reach === undefined) return coversTable(kinds, hold.table_name, event.tableId);
+    return isUnjudged(reach, event) || reach.beside.has(event.id) || claims(kinds, reach, event);
   };
+}
+
+export function isUnjudged({ tables }: Reach, { id, tableId }: Found & Facts): boolean {
+  return tables.get(tableId)?.some(({ first, end }) => first <= id && id < end) === true;
+}
+
+/** A mere foreign key links no keys, and has a claim only on a key of its own kind. */
+export function soughtFor(kinds: Kinds, keys: readonly HeldKey[]): IsSought {
+  return (column) => namesRow(column) || keys.some(({ kind }) => mayBe(kinds, column.kind, kind));
 }
 
 function claims(kinds: Kinds, { keys }: Reach, event: Facts): boolean {
@@ -108,9 +140,10 @@ async function followRows(log: OpenLog, kinds: Kinds, last: number, references: 
  */
 async function followKeys({ query, slowQuery }: OpenLog, kinds: Kinds, last: number, reaches: readonly Reach[]) {
   const linksOf = await readLinks(slowQuery, kinds);
-  const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds), clues: linkClues(kinds) };
   for (let known = 0; known < reaches.flatMap(({ keys }) => keys).length; ) {
-    const all = reaches.flatMap(({ keys }) => keys.map(({ value }) => value));
+    const keys = reaches.flatMap((reach) => reach.keys);
+    const all = keys.map(({ value }) => value);
+    const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds), clues: linkClues(kinds, soughtFor(kinds, keys)) };
     known = all.length;
     for await (const found of search<Facts>(query, last, sql, all, oldColumnsOf(kinds))) {
       for (const event of found) {
@@ -134,10 +167,10 @@ function follow(kinds: Kinds, reach: Reach, { keys, from = keys, isOpen }: Link)
   for (const { id, columns } of kinds.tables.values()) if (columns.some(isOfKind)) reach.tables.set(id, ALL_IDS);
 }
 
-function coversTable(kinds: Kinds, name: string | null, event: Facts): boolean {
+export function coversTable(kinds: Kinds, name: string | null, tableId: number | null): boolean {
   if (name === null) return true;
   // The tables that inherit from a held one, or have taken its name, are held with it.
-  const own = kinds.tables.get(event.tableId ?? 0);
+  const own = kinds.tables.get(tableId ?? 0);
   return [...kinds.tables.values()].some(
     ({ family, table, names }) => family === own?.family && (table === name || names.includes(name)),
   );

@@ -3,11 +3,12 @@
 import { HAS_CONTENT, isOwnKey } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
-import type { Leftovers } from "./left.js";
+import { COUNTED_EVENTS_MAX, type Leftovers, UNCOUNTED } from "./left.js";
 import type { OpenLog } from "./log.js";
-import { actionClues, eventsSql, type Ids } from "./search.js";
+import { actionClues, eventsSql, type Ids, someListedSql } from "./search.js";
 
 const WIDTH = "cardinality(coalesce(after, before))";
+const IS_OF_TABLE = `table_id = $1::int and notice is null and ${HAS_CONTENT}`;
 
 export const ALL_IDS: readonly Ids[] = [{ first: 0, end: Number.MAX_SAFE_INTEGER }];
 
@@ -59,7 +60,7 @@ export async function nameIndirect(
   left: Leftovers,
 ): Promise<Table[]> {
   const add = async (why: Unjudged["why"], id: number, source: string, where: string): Promise<boolean> => {
-    const sql = `select count(*) from ${source} as e where table_id = $1::int and notice is null and ${HAS_CONTENT} and ${where}`;
+    const sql = `select count(*) from ${source} as e where ${IS_OF_TABLE} and ${where}`;
     const events = (await slowQuery<{ count: number }>(sql, id))[0]?.count ?? 0;
     if (events > 0) left.add(why, id, undefined, events);
     return events > 0;
@@ -67,7 +68,12 @@ export async function nameIndirect(
   const open = new Set<number>();
   for (const { id, why, ids } of unjudged) {
     const where = ids.map(({ first, end }) => `id >= ${first} and id < ${end}`).join(" or ");
-    if ((await add(why, id, eventsSql({ lists: [id], ids }), `(${where})`)) && why === "indirect") open.add(id);
+    const clues = { lists: [id], ids };
+    const beyond = `select from ${someListedSql(clues)} as e where ${IS_OF_TABLE} offset ${COUNTED_EVENTS_MAX} limit 1`;
+    const hasMany = (await slowQuery(beyond, id)).length > 0;
+    if (hasMany) left.add(why, id, undefined, 0, UNCOUNTED);
+    const isNamed = hasMany || (await add(why, id, eventsSql(clues), `(${where})`));
+    if (isNamed && why === "indirect") open.add(id);
   }
   for (const table of widened.flatMap((id) => kinds.tables.get(id) ?? [])) {
     const person = table.columns.find(({ role, kind }) => role === "person" && meant.includes(kind));

@@ -2,6 +2,13 @@
 import type { Kinds } from "./kinds.js";
 import { type TableCount, Tally } from "./removal.js";
 
+/**
+ * Some reasons concern a whole table, or a row of many persons. Beyond this many events, `erase`
+ * names them without a count, because to count them would cost as much as the log is long.
+ */
+export const COUNTED_EVENTS_MAX = 250;
+export const UNCOUNTED = `There are more than ${COUNTED_EVENTS_MAX} such events, so they were not counted`;
+
 /** For each reason: whether the events may be the person's own, and what a user should know. */
 const REASONS = {
   "other-kind": [false, "the value names a person of another kind there"],
@@ -64,6 +71,8 @@ export const KEEPABLE = [
 ] as const satisfies readonly Left["why"][];
 
 export interface Left extends TableCount {
+  /** It is 0 if the events were not counted. */
+  readonly events: number;
   readonly why: keyof typeof REASONS;
   /** Whether they are, or may be, events of this person. The erasure is then not complete. */
   readonly mayBeOwn: boolean;

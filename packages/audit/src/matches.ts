@@ -1,10 +1,20 @@
 /** Searches the log for the events that have a claim on a value. */
 
-import { type Claim, claimClues, claimsOn, type Facts, factsSql, mayClaimSql, oldColumnsOf } from "./claims.js";
+import {
+  type Claim,
+  claimClues,
+  claimsOn,
+  type Facts,
+  factsSql,
+  mayClaimSql,
+  namesRow,
+  oldColumnsOf,
+} from "./claims.js";
 import type { Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { search } from "./search.js";
 import type { Found } from "./stored.js";
+import { isOtherKind } from "./verdicts.js";
 
 export type Match = Found & Facts & { readonly at: string | null; readonly claims: readonly Claim[] };
 
@@ -16,11 +26,25 @@ export interface Unreadable {
   readonly isLinked: boolean;
 }
 
-/** Any number of events can be unreadable, so those are only counted. */
-export async function findMatches({ query }: OpenLog, kinds: Kinds, person: string, last: number) {
+/**
+ * Any number of events can be unreadable, so those are only counted.
+ * @param target - The kind that is meant, if that is known. A foreign key to another kind then gets
+ * no verdict, so the erasure of customer 1 does not read the sales of employee 1.
+ */
+export async function findMatches(
+  { query }: OpenLog,
+  kinds: Kinds,
+  person: string,
+  last: number,
+  target: Kind | undefined,
+) {
+  const clues = claimClues(
+    kinds,
+    (column) => target === undefined || namesRow(column) || !isOtherKind(kinds, column.kind, target),
+  );
   const matches: Match[] = [];
   const unreadable = new Map<number | null, Unreadable>();
-  const sql = { columns: `${factsSql(kinds)}, iso(e.at) as at`, where: mayClaimSql(kinds), clues: claimClues(kinds) };
+  const sql = { columns: `${factsSql(kinds)}, iso(e.at) as at`, where: mayClaimSql(kinds), clues };
   for await (const found of search<Facts & { at: string | null }>(query, last, sql, person, oldColumnsOf(kinds))) {
     for (const event of found) {
       const all = claimsOn(kinds, event, person);

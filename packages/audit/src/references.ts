@@ -191,11 +191,12 @@ export function chosenKeysSql(reference: Reference, end: End): string {
 /**
  * Selects keys of `$1` that an event of this end has, if it meets a condition. It stops at the
  * first such event, because millions can refer to one row. It may miss a key.
+ * @param skipped - So many such events are not yet enough.
  */
-export function provenKeysSql(reference: Reference, end: End, where = "true"): string {
+export function provenKeysSql(reference: Reference, end: End, where = "true", skipped = 0): string {
   const events = someEventsSql({ sql: "array[wanted]", scopes: scopesOf(end) });
   return `select wanted as key from jsonb_object_keys($1::jsonb) as wanted,
-    lateral (select from ${keysSql(reference, end, events)} and key = wanted and ${where} limit 1) as proof`;
+    lateral (select from ${keysSql(reference, end, events)} and key = wanted and ${where} offset ${skipped} limit 1) as proof`;
 }
 
 /** The index finds a key by its last column. */

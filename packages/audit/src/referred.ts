@@ -7,10 +7,11 @@
 import { TABLE_ID } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
-import type { Leftovers } from "./left.js";
+import { COUNTED_EVENTS_MAX, type Leftovers, UNCOUNTED } from "./left.js";
 import {
   cellsSql,
   chosenKeysSql,
+  type End,
   hasOwners,
   inTablesSql,
   isOfKind,
@@ -60,6 +61,10 @@ export async function nameReferred<Own extends RowEvent>(
     known = reached.size;
     for (const reference of references) {
       const referrers = await readReferrers(slowQuery, reference, open);
+      for (const key of await readBusyShared(walk, reference, [...referrers.keys()])) {
+        referrers.delete(key);
+        left.add("shared-row", reference.goal.tables.at(-1)?.id ?? null, undefined, 0, UNCOUNTED);
+      }
       const rows = referrers.size === 0 ? [] : await readRows(walk, reference, [...referrers.keys()]);
       if (rows.length === 0) continue;
       const others = await readOthers(walk, reference, [...referrers.keys()]);
@@ -83,6 +88,17 @@ export async function nameReferred<Own extends RowEvent>(
     }
   }
   return own.filter(({ id }) => leads.has(id));
+}
+
+/** Finds the shared rows that have too many events to count, such as a product with its stock. */
+async function readBusyShared(walk: Walk, reference: Reference, keys: readonly string[]): Promise<string[]> {
+  const { slowQuery, kinds, kind, reached } = walk;
+  const { goal } = reference;
+  if (keys.length === 0 || hasOwners(kinds, goal, kind)) return [];
+  const sql = provenKeysSql(reference, goal, `n = 1 and ${isFreshSql(walk, goal)}`, COUNTED_EVENTS_MAX);
+  const busy = (await slowQuery<{ key: string }>(sql, lookupOf(keys), lookupOf(reached.keys()))).map(({ key }) => key);
+  const others = await readOthers(walk, reference, busy);
+  return busy.filter((key) => others.get(key)?.isShared);
 }
 
 /**
@@ -123,9 +139,7 @@ async function readRows(walk: Walk, reference: Reference, keys: readonly string[
   const { slowQuery, kinds, kind, reached } = walk;
   const { goal } = reference;
   const column = personsOf(goal).find((each) => standsForRow(goal, each) && !isOfKind(kinds, each, kind));
-  // An event that has a person of this kind is judged by that.
-  const owner = personIn(walk, goal.tables.at(-1));
-  const isFresh = `not $2::jsonb ? id::text and ${owner ? `coalesce(${columnSql(owner)}) is null` : "true"}`;
+  const isFresh = isFreshSql(walk, goal);
   const persons = ["e.persons[1]", "e.persons[2]", ...personsOf(goal).map(columnSql)];
   const isFree = hasOwners(kinds, goal, kind) ? `bool_and(coalesce(${persons.join(", ")}) is null)` : "true";
   const truncates = eventsSql(actionClues("truncate"));
@@ -142,6 +156,12 @@ async function readRows(walk: Walk, reference: Reference, keys: readonly string[
   return rows.map(({ value, ...row }) =>
     column === undefined || value === null ? row : { ...row, name: `${value} of ${kinds.nameOf(column.kind)}` },
   );
+}
+
+/** It leaves out the events in `$2`. An event that has a person of this kind is judged by that. */
+function isFreshSql(walk: Walk, goal: End): string {
+  const owner = personIn(walk, goal.tables.at(-1));
+  return `not $2::jsonb ? id::text and ${owner ? `coalesce(${columnSql(owner)}) is null` : "true"}`;
 }
 
 function personIn({ kinds, kind }: Walk, table: Table | undefined): Column | undefined {

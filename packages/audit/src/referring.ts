@@ -11,6 +11,7 @@ import {
   factsSql,
   linkClues,
   mayLinkSql,
+  namesRow,
   oldColumnsOf,
   ownersIn,
 } from "./claims.js";
@@ -97,7 +98,7 @@ async function nameOtherKinds<Own extends Facts>(
   const sql = {
     columns: factsSql(kinds),
     where: `e.table_id in (${[...tables, ...homes]}) and ${mayLinkSql(kinds)}`,
-    clues: linkClues(kinds),
+    clues: linkClues(kinds, namesRow),
   };
   const wanted = all.map(({ value }) => value);
   for await (const found of search<Facts>(query, last, sql, wanted, oldColumnsOf(kinds))) {

@@ -13,6 +13,9 @@ const INDEXED_EVENTS_MAX = 4_000_000;
 const EVENT = "lateral (select * from event_with(n.id) limit 1) as e";
 const UNPACKED_EVENT = "lateral (select * from events where id = n.id limit 1) as e";
 
+/** The slots of a layout end before its first "]", so they never fit this pattern. */
+export const NO_SLOTS = "]";
+
 /** The ids of events from `first` on, and below `end`. */
 export interface Ids {
   readonly first: number;
@@ -33,6 +36,8 @@ export interface Clues {
   readonly isAnyDepth?: boolean;
   /** The lists stand only for the events with these ids. */
   readonly ids?: readonly Ids[];
+  /** The lists of tables stand only for the events that have a row from before their change. */
+  readonly needsBefore?: boolean;
 }
 
 export function scopeOf(tableId: number, slot: number): number {
@@ -47,6 +52,11 @@ export function actionClues(...actions: string[]): Clues {
 /** The index does not know the table of an event of release 0.3.0. */
 export function tableClues(tables: readonly { readonly id: number }[]): Clues {
   return { lists: [LIST.release030, ...tables.map(({ id }) => id)] };
+}
+
+/** Like `tableClues`, for the events in which the trigger has recorded no person. */
+export function personlessClues(tables: readonly { readonly id: number }[]): Clues {
+  return { lists: [LIST.release030], lacking: Object.fromEntries(tables.map(({ id }) => [id, NO_SLOTS])) };
 }
 
 /** SQL for the `text[]` in a parameter that is a JSON list. */
@@ -116,21 +126,33 @@ export function someEventsSql(values: NonNullable<Clues["values"]>): string {
   return `(select e.* from (select id_of(with_terms(${hashesSql(values)}, 1, ${Number.MAX_SAFE_INTEGER})) as id) as n, ${EVENT} offset 0)`;
 }
 
+/** Like `someEventsSql`, for the lists of these clues. */
+export function someListedSql(clues: Clues): string {
+  return `(select e.* from (
+      select (own).id from (select ${listsSql(clues, "1", `${Number.MAX_SAFE_INTEGER}`)} as own) as listed
+    ) as n, ${EVENT} offset 0)`;
+}
+
 /** It has each `number` once, and its `id` if that is at hand. */
 function proposedSql(clues: Clues, low: string, high: string): string {
-  const { values, tags, lists = [], lacking, isAnyDepth = false, ids } = clues;
+  const { values, tags, lists, lacking } = clues;
   const hashes = [
     ...(values === undefined ? [] : [hashesSql(values)]),
     ...(tags === undefined ? [] : [`array(select tag_hash(decode(unnest(${tags}), 'hex')))`]),
   ];
-  const patterns = JSON.stringify({ ...lacking, ...Object.fromEntries(lists.map((id) => [id, null])) });
-  const among = ids?.flatMap(({ first, end }) => (first < end ? `[${first},${end})` : [])) ?? "(,)";
   const sources = [
     `select own.* from unnest(${unindexedSql(clues, low, high)}) as span, numbered(lower(span), upper(span) - 1) as own`,
     hashes.length > 0 && `select with_terms(${hashes.join(" || ")}, ${low}, ${high}), null`,
-    patterns !== "{}" && `select * from in_lists(${literal(patterns)}, ${!isAnyDepth}, '{${among}}', ${low}, ${high})`,
+    (lists ?? lacking) && `select * from ${listsSql(clues, low, high)}`,
   ];
   return `select number, max(id) as id from (${sources.filter(Boolean).join(" union all ")}) as proposed group by number`;
+}
+
+function listsSql(clues: Clues, low: string, high: string): string {
+  const { lists = [], lacking, isAnyDepth = false, ids, needsBefore = false } = clues;
+  const patterns = JSON.stringify({ ...lacking, ...Object.fromEntries(lists.map((id) => [id, null])) });
+  const among = ids?.flatMap(({ first, end }) => (first < end ? `[${first},${end})` : [])) ?? "(,)";
+  return `in_lists(${literal(patterns)}, ${!isAnyDepth}, '{${among}}', ${low}, ${high}, ${needsBefore})`;
 }
 
 function hashesSql({ sql, scopes }: NonNullable<Clues["values"]>): string {

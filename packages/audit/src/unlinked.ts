@@ -2,7 +2,7 @@
 
 import type { Query } from "./database.js";
 import type { Kind, Kinds, Table } from "./kinds.js";
-import type { Leftovers } from "./left.js";
+import { COUNTED_EVENTS_MAX, type Leftovers } from "./left.js";
 import {
   cellsSql,
   chosenKeysSql,
@@ -17,10 +17,11 @@ import {
   provenKeysSql,
   type Reference,
 } from "./references.js";
-import { eventsSql, tableClues } from "./search.js";
+import { eventsSql, someListedSql, tableClues } from "./search.js";
 
 /** For more keys than this, it costs less to read the referring tables than to ask the index. */
 const LOOKUP_KEYS_MAX = 2_000;
+const UNSEARCHED = `The table has had more than ${COUNTED_EVENTS_MAX} changes, so it was not searched, and may have any number of such rows`;
 
 export async function nameUnlinked(
   slowQuery: Query,
@@ -51,12 +52,13 @@ export async function nameUnlinked(
   for (const table of kinds.tables.values()) {
     const isHidden = goals.get(table);
     if (isHidden === undefined) continue;
-    const events = await countUnlinked(
-      slowQuery,
-      table,
-      all.filter(({ goal }) => goal.tables.at(-1) === table),
-      isHidden,
-    );
+    const references = all.filter(({ goal }) => goal.tables.at(-1) === table);
+    // Whether a `hidden-key` exists decides the outcome of the erasure, so that is always searched.
+    if (!isHidden && (await hasManyChanges(slowQuery, references[0]?.goal.tables ?? [table]))) {
+      left.add("unlinked", table.id, undefined, 0, UNSEARCHED);
+      continue;
+    }
+    const events = await countUnlinked(slowQuery, table, references, isHidden);
     if (events > 0) left.add(isHidden ? "hidden-key" : "unlinked", table.id, undefined, events);
   }
 }
@@ -81,6 +83,12 @@ async function behindUnseenLinks(query: Query, kinds: Kinds, kind: Kind, own: re
   return withoutOwners(kinds, references, kind).flatMap(({ goal }) => goal.tables);
 }
 
+/** Erased changes count while the index lists them, because a search would read those too. */
+async function hasManyChanges(query: Query, tables: readonly Table[]): Promise<boolean> {
+  const changes = someListedSql({ lists: tables.map(({ id }) => id), needsBefore: true });
+  return (await query(`select from ${changes} as e offset ${COUNTED_EVENTS_MAX} limit 1`)).length > 0;
+}
+
 /** A table can have several keys, and any of them links a row. */
 async function countUnlinked(query: Query, table: Table, references: readonly Reference[], isHidden: boolean) {
   const count = async (ids: string, ...values: unknown[]) =>
@@ -100,8 +108,10 @@ async function countUnlinked(query: Query, table: Table, references: readonly Re
 
 /** @returns The keys for which the index shows no link at once, or undefined if there are many. */
 async function keysInDoubt(query: Query, reference: Reference, isHidden: boolean) {
+  const { goal } = reference;
+  const events = eventsSql({ ...tableClues(goal.tables), needsBefore: !isHidden && !goal.wasOmitted });
   const changed = await query<{ key: string | null }>(
-    `select distinct key from (${rowsSql(reference)}) as own where ${isHidden} or n = 2 limit ${LOOKUP_KEYS_MAX + 1}`,
+    `select distinct key from (${rowsSql(goal, keysSql(reference, goal, events))}) as own where ${isHidden} or n = 2 limit ${LOOKUP_KEYS_MAX + 1}`,
   );
   if (changed.length > LOOKUP_KEYS_MAX) return undefined;
   const keys = new Set(changed.map(({ key }) => key));
@@ -117,7 +127,10 @@ async function keysInDoubt(query: Query, reference: Reference, isHidden: boolean
  * @param isChosen - Whether only the keys in `$1` can lack a link.
  */
 function unlinkedSql(reference: Reference, isHidden: boolean, isChosen: boolean): string {
-  const rows = `${rowsSql(reference)} and ${isChosen ? "($1::jsonb ? key) is not false" : "true"}`;
+  const { goal } = reference;
+  // The index cannot find the rows that lack their key.
+  const keys = (isChosen && !goal.wasOmitted ? chosenKeysSql : keysSql)(reference, goal);
+  const rows = `${rowsSql(goal, keys)} and ${isChosen ? "($1::jsonb ? key) is not false" : "true"}`;
   const links = linksOf(reference).map(
     (source) =>
       `select key, null, null from ${(isChosen ? chosenKeysSql : keysSql)(reference, source)} and key is not null`,
@@ -126,10 +139,10 @@ function unlinkedSql(reference: Reference, isHidden: boolean, isChosen: boolean)
     group by key having bool_and(id is not null) and (${isHidden} or bool_or(n = 2)))`;
 }
 
-function rowsSql(reference: Reference): string {
-  const { goal } = reference;
+/** @param keys - A result of `keysSql`. */
+function rowsSql(goal: End, keys: string): string {
   const lacksKey = `coalesce(e.after, e.before) is not null and coalesce(${cellsSql(goal.columns)}) is null`;
-  return `select key, id, n from ${keysSql(reference, goal)} and e.notice is null
+  return `select key, id, n from ${keys} and e.notice is null
     and (key is not null or ${goal.wasOmitted ? lacksKey : "false"})`;
 }
 
@@ -139,6 +152,9 @@ function linksOf({ sources }: Reference): End[] {
 
 /** No table of the log refers to this one, so only the tags join the events of a row. */
 function changedSql(table: Table): string {
-  return `select unnest(array_agg(id)) from ${eventsSql(tableClues([table]))} as e where ${inTablesSql([table])} and coalesce(after, before) is not null
+  const changes = { ...tableClues([table]), needsBefore: true };
+  const tags = `array(select distinct encode(coalesce(from_tag, to_tag), 'hex') from ${eventsSql(changes)} as e
+    where ${inTablesSql([table])} and before is not null)`;
+  return `select unnest(array_agg(id)) from ${eventsSql({ ...changes, tags })} as e where ${inTablesSql([table])} and coalesce(after, before) is not null
     group by coalesce(from_tag, to_tag) having bool_or(before is not null)`;
 }

@@ -26,7 +26,7 @@ export function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, 
     const isTarget = kind !== undefined && kind === target;
     const isSame = isTarget || (kind !== undefined && target !== undefined && kinds.sharesRoot(kind, target));
     const isAlike = kind !== undefined && target !== undefined && kinds.areAlike(kind, target);
-    const isOther = kind !== undefined && kind.by !== "guess" && !isSame && !isAlike;
+    const isOther = kind !== undefined && isOtherKind(kinds, kind, target);
     if (type === "mention") return isOther ? undefined : { why: "mention" };
     const mayBeMeant = (target ?? given) === undefined && kind !== undefined && kinds.ofPersons.includes(kind);
     if (type === "aliased")
@@ -53,6 +53,12 @@ export function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, 
     if (withoutKind === "erase" || isOnlyKind) return erased;
     throw refusal("some events name this value without a known kind. Say whether to erase or keep those");
   };
+}
+
+/** Whether it is certain that this kind has other persons than the target. */
+export function isOtherKind(kinds: Kinds, kind: Kind, target: Kind | undefined): boolean {
+  if (kind.by === "guess" || kind === target) return false;
+  return target === undefined || !(kinds.sharesRoot(kind, target) || kinds.areAlike(kind, target));
 }
 
 /** Says which value and kind a call must give to erase this event. */

@@ -9,6 +9,7 @@ import fc from "fast-check";
 import { expect } from "vitest";
 import { KEEPABLE } from "../src/left.js";
 import { some, step, testLives } from "./lives.js";
+import { expectExactReleases } from "./released.js";
 import { ALL_EVENTS, expectExactIndex } from "./terms.js";
 
 const USERS = [1, 2, 3];
@@ -261,6 +262,7 @@ class Shop {
   }
 
   async end() {
+    await expectExactReleases(this.database, this.audit);
     const before = new Date((await this.server.exported(this.audit)).facts.until);
     await this.removedBy(() => this.audit.expire({ before }));
     expect((await this.server.checked(this.audit)).findings).toEqual([]);

@@ -78,8 +78,7 @@ export async function expectBoundedPlans(server: ReturnType<typeof useServer>, c
   await within("export --table", events, () => fileOf(audit, { table: "customers" }));
   await within("export --at", 10 * events, () => fileOf(audit, { table: "customers", at: "now" }));
   await within("hold", 2_000, () => audit.hold("case", { person: "3", kind: "customers" }));
-  // It also looks for addresses to which nobody refers.
-  await within("erase", 3_000 + events, () => audit.erase("2", { kind: "customers" }));
+  await within("erase", 6_000, () => audit.erase("2", { kind: "customers" }));
   await app.query("alter table invoices alter total type bigint using total + id % 2");
   await within("run after a migration", 25 * events, () => audit.baseline());
   await within("expire", 100 * events, () => audit.expire({ before: new Date() }));

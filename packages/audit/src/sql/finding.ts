@@ -1,5 +1,5 @@
 /** Reads the index that `indexing.ts` builds. One statement must ask for all that it combines. */
-import { WINDOW_EVENTS, windowSql } from "./indexing.js";
+import { LIST, WINDOW_EVENTS, windowSql } from "./indexing.js";
 import { BY_INDEX } from "./settings.js";
 
 const PARTS = `(select * from index_parts where first between ${windowSql("low")} and high offset 0) as parts`;
@@ -34,13 +34,16 @@ export const FINDING = `
   $$;
 
   -- The events of these lists with these ids. With a pattern for a list, it has only those that
-  -- have no recorded person, and whose slots do not fit the pattern.
-  create function sealane_audit.in_lists(patterns jsonb, needs_content boolean, among int8multirange, low bigint, high bigint)
-  returns table (number bigint, id bigint) language sql stable ${BY_INDEX} as $$
+  -- have no recorded person, and whose slots do not fit the pattern. In a select list, it reads
+  -- only as far as its caller does.
+  create function sealane_audit.in_lists(
+    patterns jsonb, needs_content boolean, among int8multirange, low bigint, high bigint, needs_before boolean default false
+  ) returns table (number bigint, id bigint) language sql stable ${BY_INDEX} as $$
     select * from (
       select ${windowSql("first")} + unnest(places) as number, base + unnest(ids) as id
       from ${PARTS}, jsonb_each_text(patterns), lateral (
         select * from index_lists where part = first and list = key::int and (has_content or not needs_content)
+          and (has_before or not needs_before or list = ${LIST.release030})
           and (value is null or shown !~ value) and among && int8range(base, base + ${WINDOW_EVENTS}) offset 0) as own
     ) as found where number between low and high and among @> id
   $$;
