@@ -11,13 +11,24 @@ import { ratios, shuffled, spreadOf } from "../measure/statistics.js";
 import { type Postgres, startPostgres } from "./postgres.js";
 
 const SCHEMA = `
-  create table customers (id int primary key, name text, email text);
+  create table addresses (id int primary key, street text, city text);
+  create table customers (id int primary key, name text, email text, address int references addresses);
   create table invoices (id int primary key, customer int references customers, cents int, state text, note text);
+  create index on customers (address);
   create index on invoices (customer)`;
-const TABLES = { customers: { person: "id" }, invoices: { person: "customer" } };
+/** A vacuum or a checkpoint would count for whichever job runs then. Both follow the filling. */
+const SETTINGS = [
+  "alter system set autovacuum = off",
+  "alter system set checkpoint_timeout = '1h'",
+  "select pg_reload_conf()",
+];
+const TABLES = { addresses: { person: "id" }, customers: { person: "id" }, invoices: { person: "customer" } };
 /** Each customer of a day makes ten events in four rows. */
 const DAY_CUSTOMERS = 1_000;
 const DAY_EVENTS = 10 * DAY_CUSTOMERS;
+/** Linux counts processor time in steps of 10 ms, so one job would be too short to measure. */
+const ROUND_ROWS = 8;
+const ROUND_PERSONS = 8;
 const LOG_BYTES = `select sum(pg_total_relation_size(oid))::float8 as bytes from pg_class
   where relkind = 'r' and relnamespace = 'sealane_audit'::regnamespace`;
 
@@ -40,6 +51,7 @@ export async function* benchAuditGrowth(isQuick: boolean): AsyncGenerator<Sectio
     const postgres = await startPostgres(directory);
     const closing: (() => Promise<unknown>)[] = [() => postgres.stop()];
     try {
+      await postgres.run("psql", "postgres", ...SETTINGS.flatMap((sql) => ["-c", sql]));
       const days = isQuick ? 2 : 20;
       const few = await grownShop(postgres, directory, days, closing);
       const many = await grownShop(postgres, directory, 10 * days, closing);
@@ -87,7 +99,7 @@ async function grownShop(postgres: Postgres, parent: string, days: number, closi
   };
   await forEachEvent("the relay and its node", () => audit.flush());
   await forEachEvent("the first check", () => check(audit));
-  await pool.query("vacuum");
+  await pool.query("vacuum analyze");
   await pool.query("checkpoint");
   note(shop, "the database, for an event", "bytes", (await pool.query(LOG_BYTES)).rows[0].bytes / events);
   note(shop, "the node's folder, for an event", "bytes", (await bytesIn(dir)) / events);
@@ -96,30 +108,46 @@ async function grownShop(postgres: Postgres, parent: string, days: number, closi
 
 async function liveOneDay(shop: Shop): Promise<void> {
   const [first, last] = [shop.days * DAY_CUSTOMERS, ++shop.days * DAY_CUSTOMERS - 1];
+  const [customers, invoices] = [`id between ${first} and ${last}`, `id between ${2 * first} and ${2 * last + 1}`];
   await shop.pool.query(`
-    insert into customers select n, 'Customer ' || n, n || '@example.com' from generate_series(${first}, ${last}) as n;
-    insert into invoices select n, n / 3, n % 9973, 'draft', md5(n::text) from generate_series(${3 * first}, ${3 * last + 2}) as n;
-    update invoices set state = 'sent' where id between ${3 * first} and ${3 * last + 2};
-    update invoices set state = 'paid' where id between ${3 * first} and ${3 * last + 2}`);
+    insert into addresses select n, n || ' Old Street', 'Leeds' from generate_series(${first}, ${last}) as n;
+    insert into customers select n, 'Customer ' || n, n || '@example.com', n from generate_series(${first}, ${last}) as n;
+    insert into invoices select n, n / 2, n % 9973, 'draft', md5(n::text) from generate_series(${2 * first}, ${2 * last + 1}) as n;
+    update addresses set street = id || ' New Street' where ${customers};
+    update customers set email = id || '@example.org' where ${customers};
+    update invoices set state = 'sent' where ${invoices};
+    update invoices set state = 'paid' where ${invoices}`);
 }
 
-/** The row and the person are from the first day. */
+/** The rows and the persons are from the first day. */
 async function doJobs(shop: Shop, round: number): Promise<void> {
   const { audit, pool } = shop;
+  const persons = Array.from({ length: ROUND_PERSONS }, (_, index) => round * ROUND_PERSONS + index);
   await liveOneDay(shop);
-  await pool.query(`delete from invoices where customer = ${round}; delete from customers where id = ${round}`);
+  await pool.query(`delete from invoices where customer in (${persons});
+    delete from customers where id in (${persons}); delete from addresses where id in (${persons})`);
   await audit.flush();
-  await timed(shop, "the file of one row", async () => {
-    let file = "";
-    for await (const text of audit.export({ table: "invoices", key: 100 * round })) file += text;
-    note(shop, "the file of one row, without its viewer", "bytes", file.length - file.lastIndexOf("<plaintext>"));
+  await timed(shop, "the file of one row", ROUND_ROWS, async () => {
+    let bytes = 0;
+    for (let index = 0; index < ROUND_ROWS; index++) {
+      let file = "";
+      const key = DAY_CUSTOMERS + round * ROUND_ROWS + index;
+      for await (const text of audit.export({ table: "invoices", key })) file += text;
+      bytes += file.length - file.lastIndexOf("<plaintext>");
+    }
+    note(shop, "the file of one row, without its viewer", "bytes", bytes / ROUND_ROWS);
   });
-  await timed(shop, "erase of one person", async () => {
-    const erased = await audit.erase(`${round}`, { kind: "customers" });
-    const left = await audit.tablesWith(`${round}`, "customers");
-    if (erased !== 14 || left.length > 0) throw new Error(`the log has erased ${erased} of 14 events`);
+  await timed(shop, "erase of one person", ROUND_PERSONS, async () => {
+    for (const person of persons) await erase(audit, `${person}`);
   });
-  await timed(shop, "a daily check", () => check(audit));
+  await timed(shop, "a daily check", 1, () => check(audit));
+}
+
+/** The address goes first, because the erasure of its customer would otherwise be incomplete. */
+async function erase(audit: Audit, id: string): Promise<void> {
+  const erased = (await audit.erase(id, { kind: "addresses" })) + (await audit.erase(id, { kind: "customers" }));
+  const left = await audit.tablesWith(id, "customers");
+  if (erased !== 14 || left.length > 0) throw new Error(`the log has erased ${erased} of 14 events`);
 }
 
 async function check(audit: Audit): Promise<void> {
@@ -128,12 +156,12 @@ async function check(audit: Audit): Promise<void> {
 }
 
 /** A job may wait a second for the end of its period, which would hide its growth on the clock. */
-async function timed(shop: Shop, what: string, work: () => Promise<void>): Promise<void> {
+async function timed(shop: Shop, what: string, jobs: number, work: () => Promise<void>): Promise<void> {
   const [began, own, server] = [performance.now(), process.cpuUsage(), shop.postgres.cpuMs()];
   await work();
   const { user, system } = process.cpuUsage(own);
-  note(shop, `${what}, on the clock`, "ms", performance.now() - began);
-  note(shop, `${what}, processor time`, "ms", (user + system) / 1_000 + shop.postgres.cpuMs() - server);
+  note(shop, `${what}, on the clock`, "ms", (performance.now() - began) / jobs);
+  note(shop, `${what}, processor time`, "ms", ((user + system) / 1_000 + shop.postgres.cpuMs() - server) / jobs);
 }
 
 function note({ figures }: Shop, what: string, unit: string, value: number): void {
