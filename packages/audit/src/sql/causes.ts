@@ -51,6 +51,23 @@ export const CAUSES = `
             or split_part(found_now->'shape'->2->>(c.attnum - 1), ' ', -1) <> split_part(t.seen->'shape'->2->>(was.attnum - 1), ' ', -1) end)
   $$;
 
+  -- Whether equal keys may be printed in several ways, and so have several tags. Only the types that
+  -- are known to have one way do not count. A length or a scale pads each value.
+  create function sealane_audit.has_spellings(s jsonb) returns boolean language sql stable as $$
+    with recursive below (type, typmod, rules) as (
+      select atttypid, atttypmod, attcollation from pg_attribute where attrelid = (s->>'oid')::oid
+        and attnum = any(array(select attnum from logged_in(s) where slot = any(key_in(s))))
+      union all select own.*, rules from below, lateral (
+        select case typtype when 'd' then typbasetype else typelem end, greatest(typmod, typtypmod)
+        from pg_type where oid = type and (typtype = 'd' or typcategory = 'A') limit 1) as own
+    ) select exists (
+      select from below where (select not collisdeterministic from pg_collation where oid = rules) or not (
+        type = any('{bool,int2,int4,int8,oid,money,text,varchar,name,uuid,bytea,bit,varbit,date,time,timetz,timestamp,timestamptz,
+          inet,cidr,macaddr,macaddr8,pg_lsn,int4range,int8range,daterange,tsrange,tstzrange}'::regtype[])
+        or (type = any('{numeric,bpchar}'::regtype[]) and typmod >= 0)
+        or (select typtype in ('d', 'e') or (typcategory = 'A' and typelem <> 0) from pg_type where oid = type)))
+  $$;
+
   -- Whether the catalog proves that the log still gives each row of the same files, under the new
   -- settings. Without a key, the tag of a row changes with the list of its columns.
   create function sealane_audit.keeps_rows(t tables, s jsonb, found_now jsonb) returns boolean language sql stable as $$

@@ -131,6 +131,7 @@ export const MENDING = `
       raise exception 'the table % ${VIRTUAL_PERSON}', rel;
     end if;
     s := s || jsonb_build_object('references', array(select jsonb_array_elements(s->'references') union select references_of(which, s)));
+    s := s || jsonb_build_object('hasSpellings', has_spellings(s));
     is_rewritten := not (found_now->'files') @> (t.seen->'files')
       or exists (select from jsonb_object_keys(found_now->'files') as part
                  where not t.seen->'files' ? part and pg_relation_size(part::oid) > 0);
@@ -158,7 +159,7 @@ export const MENDING = `
     end loop;
 
     if t.seen is null then
-      t.floor := announce('watch', '{}', which, rel::text, description(s));
+      t.floor := announce('watch', jsonb_build_object('hasSpellings', s->'hasSpellings'), which, rel::text, description(s));
       t.parts := array(select part from parts_of(rel) where kind = 'r');
       t.page := 0;
       t.since_xid := pg_current_xact_id()::xid;
@@ -169,6 +170,9 @@ export const MENDING = `
       if not is_due and t.settled = t.revision then perform unsign(announce('settled', '{"found": 0}', which, rel::text)); end if;
     elsif changed <> '{}' then
       perform announce('settings', jsonb_build_object('changed', changed), which, rel::text);
+    end if;
+    if t.seen is not null and s->'hasSpellings' <> coalesce(t.settings->'hasSpellings', 'false') then
+      perform unsign(announce('spellings', jsonb_build_object('hasSpellings', s->'hasSpellings'), which, rel::text));
     end if;
     if is_gap then perform unsign(announce('gap', jsonb_build_object('since', since), which, rel::text)); end if;
     -- No event trigger sees who alters a type.
