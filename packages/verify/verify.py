@@ -1472,7 +1472,8 @@ class Notices:
         notice = Record(number=member("number", int, 0), what=member("what", str), table=member("table", str, ""),
                         tableId=member("tableId", int), arrived=arrived, before=time_in(given, "before", 0),
                         since=time_in(given, "since", arrived), wasDetached=member("wasDetached", bool),
-                        isRekeyed=member("isRekeyed", bool))
+                        isRekeyed=member("isRekeyed", bool), hasSpellings=member("hasSpellings", bool),
+                        found=member("found", int), mayBeRetyped=given.get("what") == "alter" and "changed" not in given)
         self.all.append(notice)
         spans = [span for span in member("events", list, []) if len(attempt(read, span, [number]) or []) == 2]
         self.spans.setdefault(notice.what, []).extend((*span, notice) for span in spans)
@@ -1703,6 +1704,53 @@ def notices_in(rows):
     return [Record(value=json.dumps([notice]), time=arrived) for notice, arrived in pairs]
 
 
+class RowTag:
+    """Says whether one tag stands for a row during a whole period (A 4.2)."""
+
+    def __init__(self, tag, notices, own):
+        self.tag, self.notices, self.own, self.key = tag, notices, own, None
+        self.first = self.end = float("inf")
+
+    def add(self, event):
+        tags = json.loads(event.layers[1]) if self.tag and event.layers[1:] else None
+        if tags and self.tag in (tags["from"], tags["to"]):
+            self.first = min(self.first, event.number)
+            self.end = float("inf") if tags["to"] == self.tag and tags["copies"] >= 0 else event.number
+            if self.key is None and event.layers[3:] and (tags["to"] or tags["from"]) == self.tag:
+                self.key = raw_members(raw_members(event.layers[3])["key"])
+
+    def is_rekeyed(self, since, until):
+        has_namesakes, names = len({each.tableId for each in self.own}) > 1, {}
+        for index, notice in enumerate(self.own):
+            is_swap = has_namesakes and notice.what == "alter" and notice.table != names.get(notice.tableId)
+            names[notice.tableId] = notice.table
+            if index and (notice.what == "watch" or is_swap) and notice.arrived >= since:
+                return True
+            if notice.isRekeyed or notice.mayBeRetyped:
+                end = self.next(notice, lambda later: later.what == "settled")
+                if not end or end.arrived >= since and (notice.isRekeyed or not self.has_survived(notice, end, until)):
+                    return True
+        return False
+
+    def has_survived(self, alter, end, until):
+        has_stayed = alter.since >= until or end.arrived < until and self.end > end.number
+        return end.what == "settled" and (end.found == 0 or self.first < alter.number and has_stayed)
+
+    def spellings(self, since):
+        def lasts(notice):
+            end = self.next(notice, lambda later: later.hasSpellings is False)
+            return not end or end.arrived >= since
+
+        said = {each.hasSpellings for each in self.own if (each.hasSpellings or each.what == "watch") and lasts(each)}
+        return "several" if True in said else "unknown" if None in said else None
+
+    def next(self, notice, fits):
+        """Finds the next notice of that table that fits or ends it, and that no restore has lost."""
+        return next((each for each in self.own if each.number > notice.number and each.tableId == notice.tableId
+                     and (fits(each) or each.what in ("drop", "detach"))
+                     and not self.notices.naming("restore", each.number)), None)
+
+
 def play_back(events, notices, own, lost):
     """Yields the event with the last state of each row, and events that should not be absent (A 3)."""
     rows, describing = {}, {each.number for each in own if each.what in ("watch", "alter")}
@@ -1740,7 +1788,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     watch = next((each for each in own if scope.stateOf in (None, each.number)), None)
     need(table is None or watch, "the log has never watched that table")
     own = [each for each in own if scope.stateOf is None or each.tableId == watch.tableId]
-    ids, seen, lost, key = {each.tableId for each in own}, [], [], None
+    ids, seen, lost, row = {each.tableId for each in own}, [], [], RowTag(scope.tag, notices, own)
 
     def is_chosen(event):
         seen[1:] = [event]
@@ -1755,9 +1803,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     for event, copies in ((each, 1) for each in events) if scope.stateOf is None else play_back(events, notices, own, lost):
         event.state = "shown" if event.event is not None else notices.fate(event)
         counts[event.state] = counts.get(event.state, 0) + copies
-        tags = json.loads(event.layers[1]) if scope.tag and key is None and event.layers[3:] else None
-        if tags and (tags["to"] or tags["from"]) == scope.tag:
-            key = raw_members(raw_members(event.layers[3])["key"])
+        row.add(event)
         del event.removals
         on_row(event)
     facts, of_notices = source.end(is_witnessed)
@@ -1769,14 +1815,14 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     if table is not None:
         facts.table = table
     if scope.tag is not None:
-        facts.key = typed_row_key(key or {}).encode()
+        facts.key = typed_row_key(row.key or {}).encode()
         # A migration can add, drop or rename a column of a row without any event of that row.
         inside = [each.what for each in own if facts.since <= each.arrived < facts.until]
-        more = {"migrations": inside.count("alter"), "isDropped": "drop" in inside}
+        more = {"migrations": inside.count("alter"), "isDropped": "drop" in inside, "spellings": row.spellings(facts.since)}
         counts.update({name: value for name, value in more.items() if value})
     facts.doubts = ["A restore of the database has lost events."] if counts.get("lost") else []
     if scope.stateOf is None:
-        facts.doubts += doubts_of_period(facts, notices, own, scope, key)
+        facts.doubts += doubts_of_period(facts, notices, own, scope, row)
     else:
         facts.doubts += doubts_of_state(facts, notices, watch, seen, lost, source.is_behind)
         facts.at = facts.until - 1
@@ -1784,14 +1830,15 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     return facts
 
 
-def doubts_of_period(facts, notices, own, scope, key):
+def doubts_of_period(facts, notices, own, scope, row):
     doubts = [f"The table {each.table} may not have been watched after {iso(each.since)}."
               for each in notices.gaps(facts.since, facts.until, scope.table)]
     if own and facts.since < own[0].arrived:
         doubts.append(f"The table was not watched before {iso(own[0].arrived)}.")
-    is_rekeyed = any(each.isRekeyed or each.what == "watch" for each in own[1:] if each.arrived >= facts.since)
-    if scope.tag is not None and (is_rekeyed or key is None):
-        doubts.append("The key of the table has changed, or no event shows the key of this row.")
+    if scope.tag is not None and (row.is_rekeyed(facts.since, facts.until) or row.key is None):
+        doubts.append("The key of the table may have changed, or no event shows the key of this row.")
+    if facts.events.get("spellings") == "several":
+        doubts.append("Equal keys of this table can have several spellings. The file of the table has them all.")
     return doubts
 
 
@@ -1805,7 +1852,8 @@ def doubts_of_state(facts, notices, watch, seen, lost, is_behind):
     need(last_watch == [watch] and seen and seen[0].number <= watch.number, "it does not begin with that table's log")
     if not named:
         facts.events["nameThen"] = last[watch.tableId].table
-    states = [each.what for each in own if each.tableId == watch.tableId]
+    states = [each.what for each in own if each.tableId == watch.tableId
+              and each.what in ("settled", "watch", "alter", "gap", "drop", "detach")]
     is_whole = states[-1] == "settled" and not is_behind and not facts.events.get("expired")
     is_whole = is_whole and all(restore.arrived < facts.until for restore in lost)
     return [] if is_whole else ["The log did not have every row of the table then, or no longer has."]
@@ -1977,6 +2025,8 @@ def title_of(facts, limits, accepted):
         title += ", and that map never had an entry" if facts.keyCodecs == [] else ""
     if facts.kind == "proof" and facts.reading.is_empty and facts.keyCodecs:
         title += f", and covers only the time in which the keys had the codec {quoted(facts.keyCodecs[-1])}"
+    if "spellings" in getattr(facts, "events", {}):
+        title += ", and covers only this spelling of the key"
     if limits:
         title += ", but leaves something open"
     elif getattr(facts, "may_omit_recoveries", False):

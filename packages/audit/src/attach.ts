@@ -1,7 +1,7 @@
 /** Installs an audit log in a PostgreSQL database, and opens it (docs/audit-log.md). */
 import { type Client, connect } from "@sealane/client";
 import { errorCode, safeText } from "@sealane/wire";
-import { Audit, openLog, TIMEOUT_MS_DEFAULT } from "./audit.js";
+import { Audit, openLog, TIMEOUT_MS_DEFAULT, warnProcess } from "./audit.js";
 import { literal, type Query, queryAlone, queryWithin } from "./database.js";
 import { AuditError, copyError, misuse } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
@@ -58,7 +58,7 @@ export async function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promi
     );
     if (relay && !mayRelay)
       throw new AuditError("forbidden", 'this role is not among the "relays" of the log. Attach with relay: false');
-    const { onWarning = (text: string) => process.emitWarning(text, "SealaneAudit") } = given;
+    const { onWarning = warnProcess } = given;
     if (install && mayRelay) {
       await mend(log);
       for (const { table, person, kindBy } of await withKinds(query, await tablesOf(query)))

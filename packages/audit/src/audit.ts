@@ -149,9 +149,13 @@ export class Audit {
     });
   }
 
-  /** Yields the events of one row as the database has them. `export` proves them. */
+  /**
+   * Yields the events of one row as the database has them. `export` proves them. Before the last
+   * one, `onWarning` hears if the row may have more under another spelling or type of its key.
+   */
   async *history(table: string, key: Key): AsyncGenerator<HistoryEvent, void> {
-    yield* historyOf(this.#log, await this.#find(table), key);
+    const { onWarning = warnProcess } = this.#options;
+    yield* historyOf(this.#log, await this.#find(table), key, onWarning);
   }
 
   /**
@@ -302,7 +306,11 @@ export function openLog(log: Log, options: OpenOptions, signal: AbortSignal): Op
   };
 }
 
+export function warnProcess(text: string): void {
+  process.emitWarning(text, "SealaneAudit");
+}
+
 function warn(error: unknown): void {
   const why = safeText(errorMessage(error));
-  process.emitWarning(`the relay of the audit log has failed, and tries again: ${why}`, "SealaneAudit");
+  warnProcess(`the relay of the audit log has failed, and tries again: ${why}`);
 }

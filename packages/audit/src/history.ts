@@ -4,6 +4,7 @@ import { eventText } from "@sealane/receipt/audit";
 import { isWhole, type Stored, seal } from "./event.js";
 import type { OpenLog } from "./log.js";
 import { isMigrated } from "./migrated.js";
+import { OtherTags, TAG_NOTICES } from "./other-tags.js";
 import { actionClues, search } from "./search.js";
 import { storedAt } from "./stored.js";
 import { type Key, type Subject, tagOf } from "./subject.js";
@@ -18,33 +19,45 @@ export interface HistoryEvent {
 }
 
 /** It also has the events that still wait for the ledger, and each `truncate` of the table. */
-export async function* historyOf(log: OpenLog, subject: Subject, key: Key): AsyncGenerator<HistoryEvent, void> {
+export async function* historyOf(
+  log: OpenLog,
+  subject: Subject,
+  key: Key,
+  onWarning: (text: string) => void,
+): AsyncGenerator<HistoryEvent, void> {
+  const tag = await tagOf(log.query, subject, key);
+  const others = new OtherTags(tag);
   let transaction: Stored[] = [];
-  for await (const ids of idsOf(log, subject, await tagOf(log.query, subject, key))) {
+  for await (const ids of idsOf(log, subject, tag)) {
     for await (const events of storedAt(
       log.query,
       ids.map((id) => ({ id, number: id })),
     )) {
       for (const event of events) {
+        others.add(event);
+        if (event.notice !== null) continue;
         if (event.tx === null || event.tx !== transaction[0]?.tx) yield* transaction.splice(0).map(shown);
         transaction = inOrder(transaction, event);
       }
     }
   }
+  const warning = others.warning(subject.table);
+  if (warning !== undefined) onWarning(warning);
   yield* transaction.map(shown);
 }
 
 /** The ids ascend. The index finds those below the first event that has no number yet. */
 async function* idsOf({ query, signal }: OpenLog, subject: Subject, tag: string): AsyncGenerator<readonly number[]> {
-  const where = `notice is null and table_id = any(array(select id from tables where id = ${subject.id} or settings->>'table' = $4))
-    and (decode($3, 'base64') in (from_tag, to_tag) or (what = 'truncate' and copies = 0))`;
+  const where = `table_id = any(array(select id from tables where id = ${subject.id} or settings->>'table' = $4))
+    and case when notice is not null then what = any('{${TAG_NOTICES}}')
+      else decode($3, 'base64') in (from_tag, to_tag) or (what = 'truncate' and copies = 0) end`;
   const bounds = `select numbered, coalesce((select waiting(1)), high + 1) as "firstWaiting" from state`;
   const hasIndex = await isMigrated(query);
   const packed = `union all select id from packed_among(int8range($1::bigint, $2::bigint)) where ${where}`;
   const [{ numbered = 0, firstWaiting = 0 } = {}] = hasIndex
     ? await query<{ numbered: number; firstWaiting: number }>(bounds)
     : [];
-  const clues = { ...actionClues("truncate"), tags: "array[encode(decode($3, 'base64'), 'hex')]" };
+  const clues = { ...actionClues("truncate", ...TAG_NOTICES), tags: "array[encode(decode($3, 'base64'), 'hex')]" };
   const ids: number[] = [];
   for await (const found of search(query, numbered, { where, clues }, tag, subject.table)) {
     signal.throwIfAborted();

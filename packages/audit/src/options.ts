@@ -71,7 +71,10 @@ export interface CommonOptions extends AuditSettings {
   readonly databaseTimeoutMs?: number;
   /** Gets each failure of the relay, which then tries again. Default: a warning of the process. */
   readonly onError?: (error: unknown) => void;
-  /** Hears of each guessed kind and undone decision. Default: a warning of the process. */
+  /**
+   * Hears of each guessed kind and undone decision, and of a history that may lack events.
+   * Default: a warning of the process.
+   */
   readonly onWarning?: (text: string) => void;
 }
 

@@ -116,7 +116,7 @@ async function noticeOf(query: Query, event: Stored): Promise<object> {
 }
 
 /** A damaged notice must not stop the log. */
-function factsIn(notice: string | null): object {
+export function factsIn(notice: string | null): object {
   try {
     return fieldsOf(JSON.parse(notice ?? ""));
   } catch {

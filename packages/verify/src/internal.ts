@@ -13,6 +13,7 @@ export {
   readNoticed,
   readStart,
 } from "./audit-file/listing.js";
+export { RowTag } from "./audit-file/row-tag.js";
 export { describeFinding } from "./describe/describe.js";
 export { TIMESTAMPS_UNCHECKED, timestampProblems } from "./describe/timestamps.js";
 export { keyDifference } from "./keys/asked-key.js";

@@ -7,6 +7,7 @@ import { auditApp } from "@sealane/audit/app";
 import { startNode } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
 import { expect, onTestFinished, test } from "vitest";
+import { verifyInPython } from "../../../packages/verify/test/python.js";
 import { SHOP } from "../src/make-audit-log.js";
 import { hasEmbedded } from "../src/programs.js";
 import { dataOf, freeAddress, programsOf, RELEASES } from "./support.js";
@@ -200,4 +201,47 @@ test.each(["0.3.0", "0.4.0"])("erase and holds find an address among the events 
   expect([await audit.erase("5", { kind: "addresses" }), await audit.erase("1", { kind: "customers" })]).toEqual([
     2, 1,
   ]);
+});
+
+test("the file of a row says what 0.4.0 has not recorded about its key", async () => {
+  const { library } = await programsOf("0.4.0");
+  const apiKey = "the key of the relay";
+  const cluster = await startCluster({ app: auditApp, nodes: 1, users: { relay: { apiKey, roles: ["recorder"] } } });
+  const database = new PGlite();
+  onTestFinished(async () => void (await Promise.all([cluster.stop(), database.close()])));
+  const cases = [
+    ["retyped", "int", "alter id type text", "limited"],
+    ["spelled", "numeric", "add w int", "limited"],
+    ["rewritten", "int", "alter v type text", "proven"],
+    ["widened", "int", "alter id type bigint", "proven"],
+  ] as const;
+  for (const [table, type] of cases)
+    await database.exec(`create table ${table} (id ${type} primary key, v int); insert into ${table} values (1, 1)`);
+  const { urls, serviceCertificate } = cluster;
+  const tables = Object.fromEntries(cases.map(([table]) => [table, {}]));
+  const options = { database, urls, serviceCertificate, apiKey, relay: false, tables };
+  const old = await library.audit.attach(options);
+  await old.baseline();
+  for (const [table, , change] of cases) await database.exec(`alter table ${table} ${change}`);
+  await old.baseline();
+  await old.flush();
+  await old.close();
+
+  const warnings: string[] = [];
+  const audit = await attach({ ...options, onWarning: (text) => warnings.push(text) });
+  onTestFinished(() => audit.close());
+  await audit.flush();
+  const { dir } = await dataOf("0.4.0");
+  await writeFile(join(dir, "own.pem"), serviceCertificate);
+  await Promise.all(cases.map(([table]) => writeFile(join(dir, table), audit.export({ table, key: 1 }))));
+  const words = cases.map(([table]) => [table, "--service-cert", "own.pem"]);
+  const expected = cases.map(([, type, , result]) => ({
+    result,
+    events: { spellings: type === "numeric" ? "several" : "unknown" },
+  }));
+  const verdicts = await Promise.all(words.map((each) => todayIn(dir).verdict("verify", ...each)));
+  expect(verdicts.flatMap(({ lines }) => lines)).toMatchObject(expected);
+  expect(verifyInPython(words, dir)).toMatchObject(expected);
+  for (const [table] of cases) for await (const _ of audit.history(table, 1));
+  expect(warnings).toEqual([expect.stringContaining("retyped"), expect.stringContaining("spelled")]);
 });

@@ -1,5 +1,5 @@
 /** `sealane audit status`, `check`, `history` and `export`. */
-import type { Finding, Report, Status, TableStatus } from "@sealane/audit";
+import type { Audit, Finding, Report, Status, TableStatus } from "@sealane/audit";
 import { actorText, counted, keyText, nameText, showEvent, visibleText } from "@sealane/verify/parts";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
@@ -125,7 +125,7 @@ function findingText(finding: Finding): string {
 }
 
 export async function printHistory(io: Io, table: string, key: readonly string[], flags: AuditFlags): Promise<void> {
-  await withAudit(io, flags, async (audit) => {
+  async function print(audit: Audit): Promise<void> {
     let hasRow = false;
     for await (const { text, hasContent } of audit.history(table, key)) {
       const event = showEvent(text);
@@ -137,7 +137,8 @@ export async function printHistory(io: Io, table: string, key: readonly string[]
       if (hasRow && !(await io.printLine(shown.map(visibleText).join("\n")))) return;
     }
     if (!hasRow) throw new CliError("the log has no event of this row. Check the key");
-  });
+  }
+  await withAudit(io, flags, print, { onWarning: (text) => io.warnLine(visibleText(`sealane: ${text}.`)) });
 }
 
 interface ExportFlags extends AuditFlags {

@@ -28,6 +28,12 @@ export interface Notice {
   readonly problem: unknown;
   readonly isRekeyed: boolean;
   readonly wasDetached: boolean;
+  /** Whether equal keys can have several tags from here on. Release 0.4.0 did not say. */
+  readonly hasSpellings?: boolean;
+  /** It is an `alter` of release 0.4.0, whose `isRekeyed` misses a new type of the key. */
+  readonly mayBeRetyped?: true;
+  /** The comparison that ends here has found no difference. */
+  readonly hasFoundNothing?: true;
 }
 
 export type Absence = "erased" | "expired" | "lost" | "missing";
@@ -143,6 +149,7 @@ export class Notices {
 function noticeOf(json: unknown, arrived: number): Notice {
   const { number, what, who, at, tableId, table, since, before, events, kept, problem, isRekeyed, wasDetached } =
     fieldsOf(json);
+  const { hasSpellings, changed, found } = fieldsOf(json);
   return {
     number: typeof number === "number" ? number : 0,
     what: String(what),
@@ -158,6 +165,9 @@ function noticeOf(json: unknown, arrived: number): Notice {
     problem,
     isRekeyed: isRekeyed === true,
     wasDetached: wasDetached === true,
+    ...(typeof hasSpellings === "boolean" && { hasSpellings }),
+    ...(what === "alter" && changed === undefined && { mayBeRetyped: true }),
+    ...(found === 0 && { hasFoundNothing: true }),
   };
 }
 

@@ -7,6 +7,7 @@ import { fieldsOf, utf8 } from "@sealane/wire";
 import type { ProvenChange, UserRecord } from "../proof/facts.js";
 import { DEPTH, falseFile, type Opened, plainText, rawMembers, strictly } from "./layers.js";
 import type { Absence, Gap, Notice, Notices } from "./notices.js";
+import { RowTag } from "./row-tag.js";
 
 /**
  * For an event, `key` is its number, `value` its text, and `caller` whom that text names. For a row
@@ -55,6 +56,11 @@ export interface EventFacts {
   /** For a row: how often its table was altered in the period, and whether it was dropped. */
   readonly migrations?: number;
   readonly isDropped?: true;
+  /**
+   * The file has only one spelling of the row's key. It is limited if equal keys can have `several`,
+   * such as 1.0 and 1.00. That is `unknown` for a table that release 0.4.0 began to watch.
+   */
+  readonly spellings?: "several" | "unknown";
   /** Why the file may lack a part of that table or row. */
   readonly doubt?: "unsettled" | "behind" | "rekeyed";
 }
@@ -89,6 +95,7 @@ export class Selection {
   readonly #ids: ReadonlySet<unknown>;
   readonly #describing: ReadonlySet<number>;
   readonly #floor: number;
+  readonly #row: RowTag | undefined;
   #first: number | undefined;
   #key: string | null = null;
   /**
@@ -112,6 +119,7 @@ export class Selection {
     const describing = this.#own.filter(({ what }) => what === "watch" || what === "alter");
     this.#describing = new Set(describing.map(({ number }) => number));
     this.#floor = watch?.number ?? 0;
+    this.#row = scope.tag === undefined ? undefined : new RowTag(scope.tag, notices, this.#own);
   }
 
   add(event: Arrived): AuditRow[] {
@@ -122,7 +130,8 @@ export class Selection {
     if (event.number < this.#floor) return [];
     if (ofTable !== undefined && !this.#ids.has(fieldsOf(ofTable).tableId)) return [];
     if (stateOf !== undefined) return this.#play(event, tags);
-    const { from, to, clears } = fieldsOf(tags);
+    const { from, to, copies, clears } = fieldsOf(tags);
+    this.#row?.add(event.number, from, to, copies);
     if (tag !== undefined && tags !== undefined && from !== tag && to !== tag && clears !== true) return [];
     if (typeof row === "string" && (to ?? from) === tag) this.#key ??= rawMembers(row).get("key") ?? null;
     return [this.#count(event, event.text)];
@@ -131,6 +140,7 @@ export class Selection {
   /** @param isBatchFull - Whether the last batch had no room for another event. */
   end(period: { since: number; until: number }, isBatchFull: boolean): { facts: EventFacts; rows: AuditRow[] } {
     const { log, table, tag, stateOf } = this.#scope;
+    const spellings = this.#row?.spellings(period);
     const { rows, doubt } =
       stateOf === undefined ? { rows: [], doubt: this.#rekeyed(period) } : this.#state(period.until, isBatchFull);
     const gaps = stateOf === undefined ? this.#notices.gapsIn(period.since, period.until, table) : [];
@@ -148,6 +158,7 @@ export class Selection {
       ...(tag !== undefined && { row: this.#key, ...this.#migrations(period) }),
       ...(stateOf !== undefined && { isState: true, ...this.#renamed(period.until) }),
       ...(this.#hasFormerColumns && { hasFormerColumns: true }),
+      ...(spellings && { spellings }),
       ...(doubt !== undefined && { doubt }),
     };
     return { facts, rows };
@@ -242,11 +253,8 @@ export class Selection {
     };
   }
 
-  /** With another key, or in another table of that name, the same row has another tag. */
-  #rekeyed({ since }: { since: number }): EventFacts["doubt"] {
-    const isNew = (notice: Notice, index: number) => notice.isRekeyed || (notice.what === "watch" && index > 0);
-    const hasChanged = this.#own.some((notice, index) => isNew(notice, index) && notice.arrived >= since);
-    return this.#scope.tag !== undefined && hasChanged ? "rekeyed" : undefined;
+  #rekeyed(period: { since: number; until: number }): EventFacts["doubt"] {
+    return this.#row?.isRekeyed(period) ? "rekeyed" : undefined;
   }
 }
 

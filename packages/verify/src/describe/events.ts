@@ -28,7 +28,7 @@ const DOUBTS: Readonly<Record<NonNullable<EventFacts["doubt"]>, string>> = {
     "The log did not have every row then. Its baseline was not done, or the table was detached, dropped or changed without events.",
   behind: "More events were waiting then, so the file may show only a part of a transaction.",
   rekeyed:
-    "The table or its key was replaced in this period. Under the other key, the file may lack events, or show those of another row.",
+    "The table or its key was replaced, or may have been. Under the other key, the file may lack events, or show those of another row.",
 };
 
 /** @param text - An event, or the head that is left of one. */
@@ -86,7 +86,7 @@ export function eventWords(
   until: number,
 ): { subject: string; count: string; state: string | undefined; fields: Field[]; limits: Part[] } {
   const { log, count, erased, expired = 0, lost = 0, missing, gaps = [], table, row, isState, doubt } = events;
-  const { nameThen, hasFormerColumns, migrations = 0, isDropped } = events;
+  const { nameThen, hasFormerColumns, migrations = 0, isDropped, spellings } = events;
   const key = typeof row === "string" ? keyText(row) : undefined;
   let subject = table === undefined ? "The period" : `The history of the table ${quoted(table)}`;
   if (row !== undefined) subject = `The history of ${key ? visibleText(key) : "one row"} in ${quoted(table ?? "")}`;
@@ -101,6 +101,8 @@ export function eventWords(
   if (gaps.length > GAPS_SHOWN_MAX) limits.push(limit(`The log has ${gaps.length - GAPS_SHOWN_MAX} more such gaps.`));
   if (lost > 0) limits.push(limit("A restore of the database has lost events. The ledger has only their digests."));
   if (doubt !== undefined) limits.push(limit(DOUBTS[doubt]));
+  if (spellings === "several")
+    limits.push(limit("Equal keys of this table can have several spellings. The file of the table has them all."));
   if (row === null) limits.push(limit("No event in this file shows the key, so nothing says which row it is about."));
   if (isState && expired > 0) limits.push(limit("Some rows of that time have expired."));
 
@@ -121,7 +123,7 @@ export function eventWords(
   return {
     subject,
     count: [
-      counted(count, isState ? "row" : "event"),
+      counted(count, isState ? "row" : "event") + (spellings ? " under this spelling of the key" : ""),
       ...absent.map(([why, n]) => `${n.toLocaleString("en-US")} ${why}`),
       ...(migrations > 0 ? [`apart from ${counted(migrations, "migration")} of its table`] : []),
       ...(isDropped ? ["and its table was dropped"] : []),
