@@ -1246,9 +1246,8 @@ def fits(reading, given):
     return any(stands_for(given, each, reading.part, data) for each in forms)
 
 
-def typed_row_key(columns):
+def typed_row_key(values):
     """No two rows of a table get the same text."""
-    values = [json.loads(each) if each[0] == '"' else each for each in columns.values()]
     return normal_json(values) if len(values) > 1 and any("," in each for each in values) else ",".join(values)
 
 
@@ -1815,7 +1814,8 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     if table is not None:
         facts.table = table
     if scope.tag is not None:
-        facts.key = typed_row_key(row.key or {}).encode()
+        facts.row_key = [json.loads(each) if each[0] == '"' else each for each in (row.key or {}).values()]
+        facts.key = typed_row_key(facts.row_key).encode()
         # A migration can add, drop or rename a column of a row without any event of that row.
         inside = [each.what for each in own if facts.since <= each.arrived < facts.until]
         more = {"migrations": inside.count("alter"), "isDropped": "drop" in inside, "spellings": row.spellings(facts.since)}
@@ -1951,6 +1951,12 @@ def mishap_of(stream, error):
 QUESTION = ("map", "key", "prefix", "log", "table", "since", "until", "at")
 
 
+def full_name(table):
+    """Capitals count also without quotes, so that no name fits two tables."""
+    found = re.fullmatch(r'(?:([^".]+|"(?:[^"]|"")+")\.)?([^".]+|"(?:[^"]|"")+")', table)
+    return ".".join(each if each[0] == '"' else f'"{each}"' for each in found.groups("public")) if found else table
+
+
 def check_question(facts, asked):
     """A genuine file about something else is refused."""
     reading = getattr(facts, "reading", None)
@@ -1962,7 +1968,12 @@ def check_question(facts, asked):
     for name in ("table", "key") if asked and hasattr(facts, "table") else ():
         need(name in asked or not hasattr(facts, name), f"it is only about one {name}, and you asked for more")
     for name, wanted in asked.items():
-        is_answer = getattr(facts, name, None) in (wanted, f"public.{wanted}" if name == "table" else wanted)
+        is_answer = getattr(facts, name, None) == wanted
+        if name == "table" and hasattr(facts, "table"):
+            is_answer = full_name(facts.table) == full_name(wanted)
+        if isinstance(wanted, list):
+            need(hasattr(facts, "row_key"), "the file answers another question: it is not about one row of a table")
+            is_answer = facts.row_key == [each.decode() for each in wanted]
         if name == "at" and facts.kind == "proof" and facts.at is None and isinstance(wanted, int):
             # An absent key may have existed earlier under another codec.
             since = facts.row.time if facts.row else facts.issuedAt if facts.keyCodecs else 0
@@ -2245,6 +2256,7 @@ def typed_key(given):
 def check_key(values):
     """Only records have a rule for their keys. In hex, a key has twice its length."""
     key, is_record = values.get("key"), values.get("map", "records") == "records" and "table" not in values
+    need("table" in values or not isinstance(key, list), "it is given twice. One file answers one question")
     need(key != b"", "the key is empty")
     if key and is_record and not key.startswith(b'{"hex":'):
         typed_key(key.decode())
@@ -2268,7 +2280,8 @@ FLAGS = {
                "a consistency receipt or a chain of identities, for a file of a former key"),
     "--level": ("level", typed_level, "LEVEL", "demand at least this level: asserted, recorded or witnessed"),
     "--map": ("map", str, "NAME", "demand that the file is about this map"),
-    "--key": ("key", str.encode, "KEY", "demand that the proof is about this key"),
+    "--key": ("key", lambda key: [key.encode()], "KEY",
+              "demand that the proof is about this key; with --table, repeat it for each column"),
     "--prefix": ("prefix", str.encode, "TEXT", "demand that the file has this prefix"),
     "--log": ("log", str, "NAME", "demand that the file is about this audit log"),
     "--table": ("table", str, "NAME", "demand that the file is about this table of the log, and with --key one row"),
@@ -2298,11 +2311,13 @@ def parse_options(arguments):
         (name, parse, *_), given = FLAGS[flag], given if equals else next(words, None)
         try:
             need(given is not None, "its value is missing")
-            is_twice = name in values and name in (*QUESTION, "level", "policy")
+            is_twice = name in values and name != "key" and name in (*QUESTION, "level", "policy")
             need(not is_twice, "it is given twice. One file answers one question")
             values[name] = values[name] + parse(given) if isinstance(values.get(name), list) else parse(given)
         except (Refused, ValueError) as error:
             parser.error(f"{flag}: {error}")
+    if len(values.get("key", [])) == 1:
+        values["key"] = values["key"][0]
     try:
         check_key(values)
     except Refused as error:

@@ -5,7 +5,7 @@ import { iso } from "./describe/words.js";
 import { keyDifference } from "./keys/asked-key.js";
 import { RECORDS_MAP } from "./keys/key-codec.js";
 import { type Reading, readingOf } from "./keys/reading.js";
-import { typedRowKey } from "./keys/row-key.js";
+import { rowValues, typedRowKey } from "./keys/row-key.js";
 import { type Finding, KIND_NAMES } from "./kinds.js";
 import { shownBytes } from "./proof/bytes.js";
 import type { ProofFacts } from "./proof/facts.js";
@@ -24,6 +24,8 @@ export interface Asked {
    * several values has a comma, they are a JSON array of strings without blanks between them.
    */
   readonly key?: string | Uint8Array | undefined;
+  /** In place of `key`, this has one value for each column of a row's key. */
+  readonly row?: readonly string[] | undefined;
   /** If you ask for anything, a missing prefix means the whole map. */
   readonly prefix?: string | Uint8Array | undefined;
   /** The name of an audit log. */
@@ -37,9 +39,13 @@ export interface Asked {
   readonly at?: number | string | undefined;
 }
 
-type Value = NonNullable<Asked[keyof Asked]>;
+type Name = Exclude<keyof Asked, "row">;
+type Value = NonNullable<Asked[Name]>;
 
-export const ASKED_NAMES: Readonly<Record<keyof Asked, string>> = {
+/** A table with or without its schema. Each of the two may be in the quotes of SQL. */
+const TABLE_NAME = /^(?:([^".]+|"(?:[^"]|"")+")\.)?([^".]+|"(?:[^"]|"")+")$/;
+
+export const ASKED_NAMES: Readonly<Record<Name, string>> = {
   map: "map",
   key: "key",
   prefix: "prefix",
@@ -54,19 +60,21 @@ export const ASKED_NAMES: Readonly<Record<keyof Asked, string>> = {
 export function requireAsked(finding: Finding, given: Asked = {}): void {
   if (Object.values(given).every((value) => value === undefined)) return;
   const own = subjectOf(finding, given);
+  const row = finding.kind === "audit-file" ? finding.facts.events?.row : undefined;
+  if (given.row !== undefined) requireRow(row, given.row);
   const reading = readingIn(finding);
   const needsMap = (given.key ?? given.prefix) !== undefined || reading?.codecs.length === 0;
   if (needsMap && reading?.isEmpty && given.map === undefined && own.map !== RECORDS_MAP) {
     const why = `it shows nothing of the map ${shown(own.map ?? "")}. If that is the map which you mean, name it too`;
     throw new ReceiptError("other-question", why);
   }
-  const asked = { ...given, prefix: given.prefix ?? (own.prefix && "") };
+  const asked = { ...given, key: given.key ?? (given.row && own.key), prefix: given.prefix ?? (own.prefix && "") };
   for (const name of ["table", "key"] as const) {
-    const part = finding.kind === "audit-file" && given[name] === undefined ? own[name] : undefined;
+    const part = finding.kind === "audit-file" && asked[name] === undefined ? own[name] : undefined;
     if (part !== undefined)
       throw new ReceiptError("other-question", `it is only about the ${name} ${shown(part)}, and you asked for more`);
   }
-  for (const name of Object.keys(ASKED_NAMES) as (keyof Asked)[]) {
+  for (const name of Object.keys(ASKED_NAMES) as Name[]) {
     const [wanted, found] = [asked[name], own[name]];
     if (name === reading?.part && wanted !== undefined && typeof wanted !== "number") {
       const difference = keyDifference(reading, wanted);
@@ -74,19 +82,31 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
       throw new ReceiptError("other-question", difference);
     }
     if (wanted === undefined || (found !== undefined && isSame(wanted, found))) continue;
-    const row = name === "key" && finding.kind === "audit-file" ? finding.facts.events?.row : undefined;
-    if (row !== undefined) throw new ReceiptError("other-question", otherRow(row, wanted));
+    if (name === "key" && row !== undefined) throw new ReceiptError("other-question", otherRow(row, wanted));
     const what = ASKED_NAMES[name];
     const has =
       found === undefined
         ? `this is ${KIND_NAMES[finding.kind]} without any ${what}`
         : `its ${what} is ${shown(found)}`;
     const how =
-      name === "table" && `${found}`.includes('"')
+      name === "table" && found !== undefined
         ? `. If you mean that table, give it as ${visibleText(shellWord(`${found}`))}`
         : "";
     throw new ReceiptError("other-question", `${has}, but you asked for ${shown(wanted)}${how}`);
   }
+}
+
+function requireRow(row: string | null | undefined, values: readonly string[]): void {
+  if (row === undefined) throw new ReceiptError("other-question", "it is not about one row of a table");
+  const wanted = JSON.stringify(values);
+  if (row === null || JSON.stringify(rowValues(row)) !== wanted)
+    throw new ReceiptError("other-question", otherRow(row, wanted));
+}
+
+/** Capitals count also without quotes, so that no name fits two tables. */
+function fullName(table = ""): string {
+  const [, schema = "public", name] = TABLE_NAME.exec(table) ?? [];
+  return name === undefined ? table : [schema, name].map((part) => (part[0] === '"' ? part : `"${part}"`)).join(".");
 }
 
 function otherRow(row: string | null, wanted: Value): string {
@@ -103,7 +123,7 @@ function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
   // The keys of that map name the logs, and the file has the events of only one.
   if (events === undefined) return { map, prefix, since, until };
   const { log, row, isState } = events;
-  const table = events.table === `public.${asked.table}` ? asked.table : events.table;
+  const table = events.table && fullName(events.table) === fullName(asked.table) ? asked.table : events.table;
   const key = row === undefined ? undefined : typedRowKey(row ?? "");
   return isState ? { log, table, at: until - 1 } : { log, table, key, since, until };
 }

@@ -16,7 +16,7 @@ type Rule = readonly [expected: string, fits: (value: unknown) => boolean, kinds
 const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   serviceCertificate: ["text or bytes", isContent],
   kinds: ["a list of kinds", (list) => Array.isArray(list) && list.every((kind) => Object.hasOwn(KIND_NAMES, kind))],
-  asked: ["{ map?, key?, prefix?, log?, table?, since?, until?, at? }, with times in ms", isAsked],
+  asked: ["{ map?, key?, row?, prefix?, log?, table?, since?, until?, at? }, with times in ms", isAsked],
   level: [`one of ${LEVELS.join(", ")}`, (value) => LEVELS.some((level) => level === value)],
   acceptedRecoveries: [
     'a list of transactions with their times, such as ["4.7@2026-03-01T11:05:12.480Z"]',
@@ -86,6 +86,7 @@ function isAsked(value: unknown): boolean {
   const {
     map = "",
     key = "",
+    row = [""],
     prefix = "",
     log = "",
     table = "",
@@ -97,7 +98,9 @@ function isAsked(value: unknown): boolean {
   return (
     typeof value === "object" &&
     Object.keys(others).length === 0 &&
-    [map, log, table].every((text) => typeof text === "string") &&
+    Array.isArray(row) &&
+    row.length > 0 &&
+    [map, log, table, ...row].every((text) => typeof text === "string") &&
     [key, prefix].every(isContent) &&
     [since, until].every(Number.isFinite) &&
     (typeof at === "string" || Number.isFinite(at))

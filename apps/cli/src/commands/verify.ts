@@ -35,7 +35,10 @@ export function addVerify(program: Command, io: Io): void {
     .argument("<file>", "a proof, a receipt, an auditor's file or a checkpoint")
     .addOption(serviceCertOption("the current certificate of the service (PEM); a checkpoint needs none"))
     .addOption(new Option("--level <level>", "demand at least this level").choices(DEMANDS))
-    .option("--key <key>", "demand that the proof is about this key, written as `sealane list` shows it")
+    .option(
+      "--key <key>",
+      "demand that the proof is about this key, written as `sealane list` shows it; with --table, repeat it for each column",
+    )
     .option("--map <name>", "demand that the file is about this map; an empty answer needs it, except for records")
     .option(
       "--prefix <text>",
@@ -48,16 +51,18 @@ export function addVerify(program: Command, io: Io): void {
     .addOption(atOption("demand that the file is about this moment"))
     .addOption(acceptRecoveryOption())
     .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction");
+  const keys: string[] = [];
+  command.on("option:key", (value: string) => keys.push(value));
   // The last one would win, and the other demand would go unchecked.
-  for (const flag of [...QUESTION, "--level", "--policy"]) {
+  for (const flag of [...QUESTION.filter((each) => each !== "--key"), "--level", "--policy"]) {
     let count = 0;
     command.on(`option:${flag.slice(2)}`, () => {
-      if (++count > 1) throw usageError(`${flag} is given twice. One file answers one question`);
+      if (++count > 1) throw givenTwice(flag);
     });
   }
   addCheckOptions(command).action(async (path: string) => {
     const acceptedRecoveries = acceptedRecoveriesOf(command, io);
-    const flags = { ...checkFlagsOf(command), acceptedRecoveries, question: questionOf(command, io) };
+    const flags = { ...checkFlagsOf(command), acceptedRecoveries, question: questionOf(command, io, keys) };
     if (flags.level === "witnessed" && flags.policy === undefined)
       throw usageError("--level witnessed needs --policy, which names the witnesses that you trust");
     const { verifyFile } = await import("../evidence/verify.js");
@@ -125,23 +130,29 @@ export function checkFlagsOf(command: Command): JudgeFlags {
   return flags.with === undefined ? flags : { ...flags, url };
 }
 
+function givenTwice(flag: string): Error {
+  return usageError(`${flag} is given twice. One file answers one question`);
+}
+
 /** Only typed flags count. A forgotten `SEALANE_PREFIX` must not let a part pass for the whole. */
-function questionOf(command: Command, io: Io): Question | undefined {
+function questionOf(command: Command, io: Io, keys: readonly string[]): Question | undefined {
   for (const option of command.options.filter(({ long = "" }) => QUESTION.includes(long))) {
     if (command.getOptionValueSource(option.attributeName()) !== "config") continue;
     io.warnLine(`sealane: ${variableOf(option)} does not count here. To demand it, type ${option.long}.`);
     command.setOptionValue(option.attributeName(), undefined);
   }
-  type Flags = Pick<Question, "key" | "map" | "prefix" | "log" | "table"> & {
+  type Flags = Pick<Question, "map" | "prefix" | "log" | "table"> & {
     from?: Date;
     to?: Date;
     at?: Date | string;
   };
-  const { key, map, prefix, log, table, from, to, at } = command.opts<Flags>();
+  const { map, prefix, log, table, from, to, at } = command.opts<Flags>();
+  const [key, row] = keys.length > 1 ? [undefined, keys] : [keys[0], undefined];
+  if (row !== undefined && table === undefined) throw givenTwice("--key");
   // In hex, a key has twice its length.
   if (typeof key === "string" && !key.startsWith('{"hex":')) requireKey(key, { map, table });
   if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
   const times = { since: from?.getTime(), until: to?.getTime(), at: at instanceof Date ? at.getTime() : at };
-  const question = { key, map, prefix, log, table, ...times };
+  const question = { key, row, map, prefix, log, table, ...times };
   return Object.values(question).some((value) => value !== undefined) ? question : undefined;
 }
