@@ -1628,6 +1628,8 @@ class Index:
         questions = [("audit.index", self.key(each).encode(), scope.since, scope.until) for each in keys]
         if self.has_earlier and scope.since <= start:
             questions.insert(0, ("audit", b"", scope.since, min(scope.until, start + 1)))
+        if scope.named is not None:
+            questions.insert(0, (*questions[-1][:2], scope.named, scope.named + 1))
         for question in questions:
             is_last = question == questions[-1]
             part, removing = IndexPart(self.trust if is_last else None, self.file.checkpoint, question), []
@@ -1775,12 +1777,14 @@ def play_back(events, notices, own, lost):
 
 def check_audit_log(file, trust, is_witnessed, on_row):
     is_indexed = file.ahead["format"] == "sealane/events/3"
-    times = {"since": number, "until": number, "noticed": number} if is_indexed else {}
+    times = {"since": number, "until": number, "noticed": number, "named?": number} if is_indexed else {}
     scope = read(file.take(), {"format": text, "log": text, "table?": text, "tag?": text, "stateOf?": number, **times})
     log, table, has_layers = scope.log, scope.table, scope.format != "sealane/events/1"
     need(re.fullmatch("[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}", log), "no log can have this name")
     parts = [each for each in (scope.tag, scope.stateOf) if each is not None]
     need(len(parts) <= (table is not None) <= has_layers, "the first line is damaged")
+    scope.named = scope.named if is_indexed else None
+    need(scope.named is None or scope.tag and scope.named < scope.since, "the first line is damaged")
     source = (Index if is_indexed else Batches)(file, trust, scope)
     notices = source.notices
     own = [] if table is None else notices.of_table(table)
@@ -1800,9 +1804,11 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     events = filter(is_chosen, source.events(sorted(ids)))
     counts = {"shown": 0, "erased": 0, "missing": 0}
     for event, copies in ((each, 1) for each in events) if scope.stateOf is None else play_back(events, notices, own, lost):
+        row.add(event)
+        if event.time == scope.named:  # It is from before the period, and only shows the key.
+            continue
         event.state = "shown" if event.event is not None else notices.fate(event)
         counts[event.state] = counts.get(event.state, 0) + copies
-        row.add(event)
         del event.removals
         on_row(event)
     facts, of_notices = source.end(is_witnessed)
@@ -1818,7 +1824,8 @@ def check_audit_log(file, trust, is_witnessed, on_row):
         facts.key = typed_row_key(facts.row_key).encode()
         # A migration can add, drop or rename a column of a row without any event of that row.
         inside = [each.what for each in own if facts.since <= each.arrived < facts.until]
-        more = {"migrations": inside.count("alter"), "isDropped": "drop" in inside, "spellings": row.spellings(facts.since)}
+        more = {"migrations": inside.count("alter"), "isDropped": "drop" in inside,
+                "spellings": row.spellings(facts.since if scope.named is None else scope.named)}
         counts.update({name: value for name, value in more.items() if value})
     facts.doubts = ["A restore of the database has lost events."] if counts.get("lost") else []
     if scope.stateOf is None:
@@ -1835,7 +1842,10 @@ def doubts_of_period(facts, notices, own, scope, row):
               for each in notices.gaps(facts.since, facts.until, scope.table)]
     if own and facts.since < own[0].arrived:
         doubts.append(f"The table was not watched before {iso(own[0].arrived)}.")
-    if scope.tag is not None and (row.is_rekeyed(facts.since, facts.until) or row.key is None):
+    since = facts.since if scope.named is None else scope.named
+    # The earlier event could be of a table that has lost the name.
+    is_unclear = scope.named is not None and len({each.tableId for each in own}) > 1
+    if scope.tag is not None and (is_unclear or row.is_rekeyed(since, facts.until) or row.key is None):
         doubts.append("The key of the table may have changed, or no event shows the key of this row.")
     if facts.events.get("spellings") == "several":
         doubts.append("Equal keys of this table can have several spellings. The file of the table has them all.")

@@ -17,6 +17,7 @@ import { AuditError, misuse } from "./errors.js";
 import { isWhole } from "./event.js";
 import { fromIndex, pagesOf, removalsOf } from "./indexed.js";
 import type { OpenLog } from "./log.js";
+import { namingEvent } from "./naming.js";
 import { type Key, type Subject, tagOf } from "./subject.js";
 import { versionsOf } from "./versions.js";
 
@@ -97,17 +98,22 @@ async function* indexedLines(
     until: until.getTime(),
     noticed: now.getTime(),
   };
-  yield JSON.stringify({ format: EVENTS_FORMAT_3, ...scope });
+  const naming = await namingEvent(log, scope, noticed);
+  const named = naming?.time;
+  yield JSON.stringify({ format: EVENTS_FORMAT_3, ...scope, named });
   yield* noticed.pages;
-  const listing = new Listing(scope, noticed);
+  const listing = new Listing({ ...scope, named }, noticed);
   for (const part of listing.parts) {
     for await (const { page, changes, facts } of pagesOf(log, part, record)) {
       const listed = listing.eventsOn(part, changes, facts !== undefined && part === listing.parts.at(-1));
       const numbers = listed.map(({ number }) => number);
       const { removals, pages } = await removalsOf(log, numbers, now);
       yield* [...pages, page];
-      for await (const each of compareListed(log, listed))
-        yield JSON.stringify(lineOf(each, choice.depthOf(each), [noticed.notices, removals]));
+      for await (const each of compareListed(log, listed)) {
+        const earlier = each.number === naming?.number ? DEPTH.row : 0;
+        const depth = each.time === named ? earlier : choice.depthOf(each);
+        yield JSON.stringify(lineOf(each, depth, [noticed.notices, removals]));
+      }
     }
   }
 }
@@ -155,5 +161,7 @@ async function choose(
   const tag = await tagOf(log.query, subject, options.key);
   const isOfRow = ({ stored }: Compared) =>
     stored?.from === tag || stored?.to === tag || (stored?.what === "truncate" && stored.copies === "0");
-  return { scope: { table, tag }, since, depthOf: among((each) => (isOfRow(each) ? DEPTH.whole : DEPTH.tags)) };
+  // An expiry keeps the last version of a row, and no other event may be left to show the key.
+  const depthOf = ({ sealed }: Compared) => (sealed?.layers.length === DEPTH.row ? DEPTH.row : DEPTH.whole);
+  return { scope: { table, tag }, since, depthOf: among((each) => (isOfRow(each) ? depthOf(each) : DEPTH.tags)) };
 }

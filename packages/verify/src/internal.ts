@@ -6,6 +6,7 @@ export { INDEX_MAP, indexKeys, RANGE_EVENTS, rangeOf, TAG } from "./audit-file/i
 export { eventDigest } from "./audit-file/layers.js";
 export {
   addNotices,
+  type IndexedScope,
   Listing,
   type Noticed,
   type Part,

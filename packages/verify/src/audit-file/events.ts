@@ -174,13 +174,15 @@ export function isEventsFormat(format: unknown): boolean {
   return format === EVENTS_FORMAT || format === EVENTS_FORMAT_2 || format === EVENTS_FORMAT_3;
 }
 
-function indexedScopeIn({ since, until, noticed, ...members }: Readonly<Record<string, unknown>>): IndexedScope {
+function indexedScopeIn({ since, until, noticed, named, ...members }: Readonly<Record<string, unknown>>): IndexedScope {
   const scope = scopeIn({ ...members, format: EVENTS_FORMAT_2 });
   const hasTimes = typeof since === "number" && typeof until === "number" && typeof noticed === "number";
   // A file must not choose which gaps it shows.
   if (!hasTimes || noticed < until || scope?.table === undefined || (scope.tag !== undefined && !TAG.test(scope.tag)))
     throw falseFile("its first line is damaged");
-  return { ...scope, table: scope.table, since, until, noticed };
+  if (named !== undefined && (typeof named !== "number" || named >= since || scope.tag === undefined))
+    throw falseFile("its first line is damaged");
+  return { ...scope, table: scope.table, since, until, noticed, named };
 }
 
 function scopeIn(members: Readonly<Record<string, unknown>>): (Scope & { readonly isVersion2: boolean }) | undefined {

@@ -95,12 +95,15 @@ export class Listing {
   readonly #others: ListedEvent[];
 
   constructor(scope: IndexedScope, { notices, start, from, unknown, clearing }: Noticed) {
-    const { log, table, tag, stateOf, since, until } = scope;
+    const { log, table, tag, stateOf, since, until, named } = scope;
     const own = notices.ofTable(table).filter(({ number }) => number === (stateOf ?? number));
     const ids = ascending(own.map(({ tableId }) => tableId));
     const keys = tag === undefined ? ids.map((id) => indexKeys.table(log, id)) : [indexKeys.row(log, tag)];
     const earlier = { map: BATCHES, prefix: "", since, until: Math.min(until, start.time + 1) };
     this.parts = [
+      ...(named === undefined
+        ? []
+        : keys.map((prefix) => ({ map: INDEX_MAP, prefix, since: named, until: named + 1 }))),
       ...(from > 1 && since <= start.time ? [earlier] : []),
       ...keys.map((prefix) => ({ map: INDEX_MAP, prefix, since, until })),
     ];

@@ -43,7 +43,7 @@ export class RowTag {
     });
   }
 
-  spellings({ since }: Period): "several" | "unknown" | undefined {
+  spellings(since: number): "several" | "unknown" | undefined {
     const lasts = (notice: Notice) =>
       (this.#next(notice, ({ hasSpellings }) => hasSpellings === false)?.arrived ?? NEVER) >= since;
     if (this.#own.some((notice) => notice.hasSpellings && lasts(notice))) return "several";

@@ -71,6 +71,8 @@ export interface Scope {
   readonly table?: string | undefined;
   readonly tag?: string | undefined;
   readonly stateOf?: number | undefined;
+  /** The row's events of this time before the period are in the file only to show its key. */
+  readonly named?: number | undefined;
 }
 
 export interface Arrived extends Opened {
@@ -123,7 +125,7 @@ export class Selection {
   }
 
   add(event: Arrived): AuditRow[] {
-    const { table, tag, stateOf } = this.#scope;
+    const { table, tag, stateOf, named } = this.#scope;
     this.#first ??= event.number;
     if (table === undefined) return [this.#count(event, event.text)];
     const [ofTable, tags, , row] = event.layers.map((layer, index) => (index < DEPTH.tags ? parsed(layer) : layer));
@@ -134,13 +136,13 @@ export class Selection {
     this.#row?.add(event.number, from, to, copies);
     if (tag !== undefined && tags !== undefined && from !== tag && to !== tag && clears !== true) return [];
     if (typeof row === "string" && (to ?? from) === tag) this.#key ??= rawMembers(row).get("key") ?? null;
-    return [this.#count(event, event.text)];
+    return event.batch.time === named ? [] : [this.#count(event, event.text)];
   }
 
   /** @param isBatchFull - Whether the last batch had no room for another event. */
   end(period: { since: number; until: number }, isBatchFull: boolean): { facts: EventFacts; rows: AuditRow[] } {
     const { log, table, tag, stateOf } = this.#scope;
-    const spellings = this.#row?.spellings(period);
+    const spellings = this.#row?.spellings(this.#scope.named ?? period.since);
     const { rows, doubt } =
       stateOf === undefined ? { rows: [], doubt: this.#rekeyed(period) } : this.#state(period.until, isBatchFull);
     const gaps = stateOf === undefined ? this.#notices.gapsIn(period.since, period.until, table) : [];
@@ -253,8 +255,11 @@ export class Selection {
     };
   }
 
-  #rekeyed(period: { since: number; until: number }): EventFacts["doubt"] {
-    return this.#row?.isRekeyed(period) ? "rekeyed" : undefined;
+  #rekeyed({ since, until }: { since: number; until: number }): EventFacts["doubt"] {
+    const { named } = this.#scope;
+    // The earlier event could be of a table that has lost the name.
+    if (named !== undefined && this.#ids.size > 1) return "rekeyed";
+    return this.#row?.isRekeyed({ since: named ?? since, until }) ? "rekeyed" : undefined;
   }
 }
 
