@@ -1752,27 +1752,41 @@ class RowTag:
                      and not self.notices.naming("restore", each.number)), None)
 
 
-def play_back(events, notices, own, lost):
+def play_back(events, notices, own, lost, counts):
     """Yields the event with the last state of each row, and events that should not be absent (A 3)."""
-    rows, describing = {}, {each.number for each in own if each.what in ("watch", "alter")}
-    for event in events:
-        if not event.layers and notices.naming("restore", event.number):
-            lost.append(notices.naming("restore", event.number))
-        elif len(event.layers) < (4 if event.number in describing else 2):
-            event.layers = []
-            yield event, 1
-        else:
+    rows, describing, slots = {}, {each.number for each in own if each.what in ("watch", "alter")}, set()
+    # The layers wait on disk. A row has its copies, its rank, the place of its layers, and its batch.
+    nothing, batch = (0, float("-inf"), None, None), None
+    with tempfile.SpooledTemporaryFile(2**20) as kept:
+        for event in events:
+            if not event.layers and notices.naming("restore", event.number):
+                lost.append(notices.naming("restore", event.number))
+                continue
+            if len(event.layers) < (4 if event.number in describing else 2):
+                event.layers = []
+                yield event, 1
+                continue
+            if event.number in describing:
+                slots = {each["slot"] for each in json.loads(event.layers[3]).get("columns", [])}
             tags = json.loads(event.layers[1])
             rows = {} if tags["clears"] else rows
             for tag, copies in ((tags["from"], -1), (tags["to"], tags["copies"])):
-                rows.setdefault(tag, [0, None, None])[0] += copies if tag else 0
-            row = rows[tags["to"]]
-            if tags["to"] and (row[1] is None or tags["rank"] >= row[1]):
-                row[1:] = tags["rank"], event
-    for copies, _, event in rows.values():
-        if copies > 0:
-            event.event = event.layers[3] if event.layers[3:] else None
-            yield event, copies
+                if tag:
+                    before, *rest = rows.get(tag, nothing)
+                    rows[tag] = (before + copies, *rest)
+            if tags["to"] and tags["rank"] >= rows[tags["to"]][1]:
+                source = {"time": event.time, "txId": event.txId, "removals": event.removals}
+                batch = batch if batch == source else source
+                rows[tags["to"]] = (rows[tags["to"]][0], tags["rank"], kept.tell(), batch)
+                kept.write(json.dumps([event.number, event.layers]).encode() + b"\n")
+        for copies, _, place, batch in rows.values():
+            if copies > 0:
+                kept.seek(place)
+                index, layers = json.loads(kept.readline())
+                row = layers[3] if layers[3:] else None
+                if row and not slots.issuperset(json.loads(row, parse_int=float).get("slots", [])):
+                    counts["hasFormerColumns"] = True
+                yield Record(number=index, layers=layers, event=row, **batch), copies
 
 
 def check_audit_log(file, trust, is_witnessed, on_row):
@@ -1803,7 +1817,8 @@ def check_audit_log(file, trust, is_witnessed, on_row):
 
     events = filter(is_chosen, source.events(sorted(ids)))
     counts = {"shown": 0, "erased": 0, "missing": 0}
-    for event, copies in ((each, 1) for each in events) if scope.stateOf is None else play_back(events, notices, own, lost):
+    counted = ((each, 1) for each in events) if scope.stateOf is None else play_back(events, notices, own, lost, counts)
+    for event, copies in counted:
         row.add(event)
         if event.time == scope.named:  # It is from before the period, and only shows the key.
             continue
@@ -2065,6 +2080,8 @@ def notes_of(facts, policy):
         notes.append("The file has time stamps, which were not checked. `sealane verify --timestamp-ca` does that.")
     for name in policy.unsupported if policy else []:
         notes.append(visible(f"The witness {name} counts as not having signed, because its key is not Ed25519."))
+    if "hasFormerColumns" in getattr(facts, "events", {}):
+        notes.append("The data in this file also has values of dropped or omitted columns.")
     if getattr(facts, "has_salt", False):
         notes.append("The value is the HMAC of a file under the salt in the proof. No file was compared.")
     return notes

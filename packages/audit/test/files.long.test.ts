@@ -149,11 +149,16 @@ describe("files for a table and a row", () => {
     expect(files[2].title).toContain('when its name was "public.prices"');
     await writeFile(join(server.dir, "service.pem"), server.cluster.serviceCertificate);
     await Promise.all(
-      [0, 2].map((index) => writeFile(join(server.dir, `${name}-${index}`), audit.export(questions[index]))),
+      [0, 2, 3].map((index) => writeFile(join(server.dir, `${name}-${index}`), audit.export(questions[index]))),
     );
-    const cases = [0, 2].map((index) => [`${name}-${index}`, "--service-cert", "service.pem"]);
+    const cases = [0, 2, 3].map((index) => [`${name}-${index}`, "--service-cert", "service.pem"]);
     const verdicts = verifyInPython(cases, server.dir);
-    expect(verdicts).toMatchObject([{ result: "proven" }, { result: "proven", events: { nameThen: "public.prices" } }]);
+    expect(verdicts).toMatchObject([
+      { result: "proven" },
+      { result: "proven", events: { nameThen: "public.prices" } },
+      { result: "proven" },
+    ]);
+    expect(verdicts.map(({ events }) => events.hasFormerColumns)).toEqual([undefined, undefined, true]);
   });
 
   test("the verdict on a row says what migrations may have done to it", async () => {

@@ -45,6 +45,7 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   ],
   now: ["a time in ms since 1970", (value) => Number.isFinite(value) && Number(value) >= SECONDS_MAX],
   onRows: ["a function", isFunction],
+  onProgress: ["a function", isFunction],
   crypto: ["the result of suiteCrypto", (value) => isFunction(fieldsOf(value).sha256)],
 };
 

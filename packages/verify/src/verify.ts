@@ -83,7 +83,7 @@ export async function verify<K extends Kind = Kind>(file: FileContent, options: 
 }
 
 async function check(evidence: Evidence, checks: Checks): Promise<Found> {
-  const { claims, witnesses, timestamps, onRows, serviceCertificate, ...trust } = checks;
+  const { claims, witnesses, timestamps, onRows, onProgress, serviceCertificate, ...trust } = checks;
   const { kind, content } = evidence;
   if (kind === "checkpoint") return { finding: { kind, facts: verifyQuorum(content, needed(witnesses, "witnesses")) } };
   const options = {
@@ -101,7 +101,7 @@ async function check(evidence: Evidence, checks: Checks): Promise<Found> {
       return { finding: { kind, facts: await checkBundle(evidence, options, anchors) }, anchors };
     }
     case "audit-file":
-      return checkFile(content, { ...options, onRows }, { witnesses, timestamps });
+      return checkFile(content, { ...options, onRows, onProgress }, { witnesses, timestamps });
     case "witness-proof":
       return {
         finding: { kind, facts: await verifyWitnessProof(content, { ...options, ...needed(witnesses, "witnesses") }) },

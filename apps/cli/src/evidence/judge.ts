@@ -67,7 +67,7 @@ export async function judgeFile<K extends Kind = Kind>(
       acceptedRecoveries: flags.acceptedRecoveries,
       isKnownViewer: isOwnViewer,
       record: record === undefined ? undefined : (salt) => saltedDigest(record, salt),
-      onRows: (rows, timeMs) => shown?.advance(rows.length, timeMs),
+      onProgress: shown?.advance,
     });
   } catch (error) {
     if (!(error instanceof Refusal) || error.verdict.error.code !== "other-record") throw error;

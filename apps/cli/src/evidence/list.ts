@@ -15,9 +15,13 @@ export async function listRows(io: Io, file: EvidenceFile, options: VerifyOption
   async function onRows(rows: readonly AuditRow[]): Promise<void> {
     if (rows.length > 0 && !(await io.printLine(rows.map(lineOf).join("\n")))) throw closed;
   }
-  await verify(file.content(), { ...options, witnesses: undefined, reference: undefined, onRows }).catch(
-    (error: unknown) => {
-      if (error !== closed) throw error;
-    },
-  );
+  await verify(file.content(), {
+    ...options,
+    witnesses: undefined,
+    reference: undefined,
+    onProgress: undefined,
+    onRows,
+  }).catch((error: unknown) => {
+    if (error !== closed) throw error;
+  });
 }

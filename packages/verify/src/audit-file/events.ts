@@ -30,6 +30,7 @@ export const EVENTS_FORMAT_2 = "sealane/events/2";
 /** The file of one table or row, which `indexed-file.ts` checks. */
 export const EVENTS_FORMAT_3 = "sealane/events/3";
 const ERASURES = "audit.erased";
+const GROUP_ROWS = 1_000;
 const LOG_NAME = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,63}$/;
 
 export interface AuditFacts extends ExportFacts {
@@ -56,9 +57,13 @@ export class AuditFileCheck {
   #awaited: ListedEvent[] = [];
   #nextNumber: number | undefined;
   #isBatchFull = false;
-  #lastRows: readonly AuditRow[] = [];
+  readonly #keepsValues: boolean;
+  #ended: Selection | undefined;
+  #lastRows: readonly AuditRow[] | undefined;
 
-  constructor(options: ProofOptions) {
+  /** @param keepsValues - With false, the rows of a state have neither keys nor values. */
+  constructor(options: ProofOptions, keepsValues = true) {
+    this.#keepsValues = keepsValues;
     this.#options = options;
     this.#pages = new ExportCheck(options);
   }
@@ -74,7 +79,15 @@ export class AuditFileCheck {
 
   /** The rows of a table at a date. Only `end` knows them. */
   get lastRows(): readonly AuditRow[] {
-    return this.#lastRows;
+    this.#lastRows ??= this.#ended && [...this.#ended.lastRows()];
+    return this.#lastRows ?? [];
+  }
+
+  /** Like `lastRows`, but it makes only some rows at a time. */
+  *lastRowGroups(): Generator<readonly AuditRow[]> {
+    const group: AuditRow[] = [];
+    for (const row of this.#ended?.lastRows() ?? []) if (group.push(row) === GROUP_ROWS) yield group.splice(0);
+    if (group.length > 0) yield group;
   }
 
   /** @returns Rows that **are not proven until `end` succeeds.** Add nothing after an error. */
@@ -83,7 +96,7 @@ export class AuditFileCheck {
     if (this.#scope === undefined) {
       const members = this.#pages.cursor === undefined ? membersIn(line) : {};
       if (members.format === EVENTS_FORMAT_3)
-        this.#indexed = new IndexedFileCheck(indexedScopeIn(members), this.#options);
+        this.#indexed = new IndexedFileCheck(indexedScopeIn(members), this.#options, this.#keepsValues);
       else this.#scope = scopeIn(members);
       return (this.#indexed ?? this.#scope) === undefined ? this.#pages.add(line) : [];
     }
@@ -100,7 +113,7 @@ export class AuditFileCheck {
   async end(): Promise<AuditFacts> {
     if (this.#indexed !== undefined) {
       const ended = await this.#indexed.end();
-      this.#lastRows = ended.rows;
+      this.#ended = ended.selection;
       return ended.facts;
     }
     const facts = await this.#pages.end();
@@ -114,8 +127,8 @@ export class AuditFileCheck {
     if (isVersion2 && (noticed.since > 0 || noticed.until < facts.until || noticed.prefix.length > 0))
       throw falseFile("some of its notices are left out");
     const erasures = await this.#confirmNotices(noticed, facts, isVersion2);
-    const { facts: events, rows } = selection.end(facts, this.#isBatchFull);
-    this.#lastRows = rows;
+    const events = selection.end(facts, this.#isBatchFull);
+    this.#ended = selection;
     return {
       ...facts,
       events,
@@ -151,7 +164,7 @@ export class AuditFileCheck {
     if (this.#noticePages.cursor !== null) return;
     const noticed = await this.#noticePages.end().catch(blamePage);
     if (noticed.map !== (scope.isVersion2 ? NOTICES : ERASURES)) throw falseFile("its erasures are left out");
-    this.#log = { noticed, selection: new Selection(scope, this.#notices) };
+    this.#log = { noticed, selection: new Selection(scope, this.#notices, this.#keepsValues) };
   }
 
   async #addBatches(line: string): Promise<void> {

@@ -23,24 +23,30 @@ const OTHER_VIEWER =
 /** @throws {ReceiptError}, {ContradictionError}, {WitnessError} as the single checks do. */
 export async function checkFile(
   chunks: AsyncIterable<Uint8Array>,
-  { onRows, isKnownViewer, ...trust }: ProofOptions & Pick<VerifyOptions, "onRows" | "isKnownViewer">,
+  {
+    onRows,
+    onProgress,
+    isKnownViewer,
+    ...trust
+  }: ProofOptions & Pick<VerifyOptions, "onRows" | "onProgress" | "isKnownViewer">,
   demands: AnchorDemands,
 ): Promise<{ readonly finding: Finding; readonly anchors: Anchors; readonly hasUnverifiedCallers: boolean }> {
   let hasUnverifiedCallers = false;
   let file: FileCheck | undefined;
   const lines = readAuditLines(chunks, (head) => {
     if (isKnownViewer?.(head.viewer) === false) throw new ReceiptError("other-viewer", OTHER_VIEWER);
-    file = new FileCheck(head, trust, new Anchors(head, demands));
+    file = new FileCheck(head, trust, new Anchors(head, demands), onRows !== undefined);
   });
   for await (const line of lines) {
     const rows = (await file?.add(line)) ?? [];
     file?.anchors.date(rows);
     hasUnverifiedCallers ||= rows.some(({ caller }) => caller?.endsWith(PROGRAM_SUFFIX));
+    onProgress?.(rows.length, file?.time);
     await onRows?.(rows, file?.time);
   }
   if (file === undefined) throw new TypeError("a file without a head has thrown before");
   const finding = await file.end();
-  if (file.lastRows.length > 0) await onRows?.(file.lastRows, file.time);
+  if (onRows !== undefined) for (const rows of file.lastRowGroups()) await onRows(rows, file.time);
   return { finding, anchors: file.anchors, hasUnverifiedCallers };
 }
 
@@ -49,13 +55,15 @@ class FileCheck {
   readonly anchors: Anchors;
   readonly #options: ProofOptions;
   readonly #paths: PagePaths | undefined;
+  readonly #keepsValues: boolean;
   #callers: CallersCheck | undefined;
   #own: AuditFileCheck | StateCheck | undefined;
   /** Whether the last line was a path. */
   #hasPath = false;
   #lastPage = "";
 
-  constructor(head: AuditFileHead, trust: ProofOptions, anchors: Anchors) {
+  constructor(head: AuditFileHead, trust: ProofOptions, anchors: Anchors, keepsValues: boolean) {
+    this.#keepsValues = keepsValues;
     this.head = head;
     this.anchors = anchors;
     this.#paths = anchors.paths;
@@ -66,8 +74,8 @@ class FileCheck {
     return this.#own?.time;
   }
 
-  get lastRows(): readonly AuditRow[] {
-    return this.#own instanceof AuditFileCheck ? this.#own.lastRows : [];
+  lastRowGroups(): Iterable<readonly AuditRow[]> {
+    return this.#own instanceof AuditFileCheck ? this.#own.lastRowGroups() : [];
   }
 
   async add(line: string): Promise<readonly AuditRow[]> {
@@ -89,7 +97,9 @@ class FileCheck {
     else if (!isPage && this.#callers !== undefined) throw malformed("its callers do not belong to its pages");
     else if (format === CALLERS_FORMAT) this.#callers = new CallersCheck(this.#options);
     else {
-      this.#own ??= STATE_PAGES.has(format) ? new StateCheck(this.#options) : new AuditFileCheck(this.#options);
+      this.#own ??= STATE_PAGES.has(format)
+        ? new StateCheck(this.#options)
+        : new AuditFileCheck(this.#options, this.#keepsValues);
       const rows = await this.#own.add(line);
       this.#lastPage = line;
       const callers = this.#callers;
@@ -103,7 +113,7 @@ class FileCheck {
     const { viewer } = this.head;
     const facts = await this.#own.end();
     this.#paths?.end();
-    this.anchors.date(this.lastRows);
+    for (const rows of this.lastRowGroups()) this.anchors.date(rows);
     this.anchors.dateEnd(this.#lastPage, facts);
     const callers = await this.#callers?.end(facts, "until" in facts ? facts.until : facts.at + 1);
     const more = callers && { callers };

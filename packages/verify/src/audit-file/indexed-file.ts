@@ -25,6 +25,7 @@ export class IndexedFileCheck {
   time: number | undefined;
   readonly #scope: IndexedScope;
   readonly #options: ProofOptions;
+  readonly #keepsValues: boolean;
   readonly #reading: ReturnType<typeof readNoticed>;
   readonly #sides: Side[] = [];
   /** The export of notices that is due or under way, and its changes so far. */
@@ -36,7 +37,8 @@ export class IndexedFileCheck {
   /** The events whose lines must follow, the last one first. */
   #awaited: (ListedEvent & { readonly removals: Notices })[] = [];
 
-  constructor(scope: IndexedScope, options: ProofOptions) {
+  constructor(scope: IndexedScope, options: ProofOptions, keepsValues: boolean) {
+    this.#keepsValues = keepsValues;
     this.#scope = scope;
     this.#options = options;
     this.#reading = readNoticed(scope);
@@ -68,15 +70,16 @@ export class IndexedFileCheck {
     return [];
   }
 
-  async end(): Promise<{ facts: ExportFacts & { events: EventFacts; erasures: SidePart }; rows: AuditRow[] }> {
+  async end(): Promise<{ facts: ExportFacts & { events: EventFacts; erasures: SidePart }; selection: Selection }> {
     const [last, ...others] = this.#log?.checks ?? [];
     if (this.#log === undefined || last === undefined || others.length > 0) throw leftOut();
     const { keyCodecs: _, ...own } = (await last.end()).facts;
     if (this.awaitsEvent) throw falseFile("an event is left out");
     const erasures = await joinSides(this.#sides, removalsPrefix(this.#scope.log), own, this.#options.reference);
-    const { facts: events, rows } = this.#log.selection.end(own, this.#log.listing.isBehind);
+    const { selection, listing } = this.#log;
+    const events = selection.end(own, listing.isBehind);
     // A program gets the same subject from each format.
-    return { facts: { ...own, map: BATCHES, prefix: new Uint8Array(), events, erasures }, rows };
+    return { facts: { ...own, map: BATCHES, prefix: new Uint8Array(), events, erasures }, selection };
   }
 
   #readOn(changes: readonly ProvenChange[]): void {
@@ -86,7 +89,7 @@ export class IndexedFileCheck {
       return;
     }
     if (step.value === undefined) throw falseFile("the ledger has no index of its log");
-    const selection = new Selection(this.#scope, step.value.notices);
+    const selection = new Selection(this.#scope, step.value.notices, this.#keepsValues);
     const listing = new Listing(this.#scope, step.value);
     const checks = listing.parts.map((part) => new PartCheck(part, this.#options, part !== listing.parts.at(-1)));
     this.#log = { listing, selection, checks };

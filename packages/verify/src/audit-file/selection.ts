@@ -8,6 +8,7 @@ import type { ProvenChange, UserRecord } from "../proof/facts.js";
 import { DEPTH, falseFile, type Opened, plainText, rawMembers, strictly } from "./layers.js";
 import type { Absence, Gap, Notice, Notices } from "./notices.js";
 import { RowTag } from "./row-tag.js";
+import { rowText, slotsIn, TableRows } from "./table-rows.js";
 
 /**
  * For an event, `key` is its number, `value` its text, and `caller` whom that text names. For a row
@@ -79,13 +80,17 @@ export interface Arrived extends Opened {
   readonly number: number;
   readonly batch: ProvenChange;
   /** The erasures and expiries that came with its page. */
-  readonly removals?: Notices;
+  readonly removals?: Notices | undefined;
 }
 
-interface Version {
-  copies: number;
-  rank: number;
-  event: Arrived | undefined;
+/** What a state keeps of an event. Many events share one `source`, and one list of `slots`. */
+interface Kept {
+  readonly number: number;
+  readonly source: Pick<Arrived, "batch" | "removals">;
+  /** Undefined if the event does not show its row. */
+  readonly slots: readonly unknown[] | undefined;
+  /** Its row if a reader wants that. Without a row, it is its head. */
+  readonly layer: string | undefined;
 }
 
 export class Selection {
@@ -103,18 +108,23 @@ export class Selection {
   /**
    * For a state: the rows by their tags, the last columns, and the restores that have lost events.
    */
-  readonly #versions = new Map<unknown, Version>();
-  #columns: unknown;
+  readonly #rows = new TableRows<Kept>();
+  #columns: readonly unknown[] = [];
   #hasFormerColumns = false;
   readonly #losses = new Map<Notice, number>();
+  readonly #keepsValues: boolean;
+  #source: Kept["source"] | undefined;
+  #slots: readonly unknown[] = [];
 
-  constructor(scope: Scope, notices: Notices) {
+  /** @param keepsValues - With false, the rows of a state have neither keys nor values. */
+  constructor(scope: Scope, notices: Notices, keepsValues: boolean) {
     const { table, stateOf } = scope;
     const named = table === undefined ? [] : notices.ofTable(table);
     const watch = stateOf === undefined ? named[0] : named.find(({ number }) => number === stateOf);
     if (table !== undefined && watch === undefined)
       throw falseFile("its log has never watched the table that it names");
     this.#scope = scope;
+    this.#keepsValues = keepsValues;
     this.#notices = notices;
     this.#own = named.filter(({ tableId }) => stateOf === undefined || tableId === watch?.tableId);
     this.#ids = new Set(this.#own.map(({ tableId }) => tableId));
@@ -140,17 +150,16 @@ export class Selection {
   }
 
   /** @param isBatchFull - Whether the last batch had no room for another event. */
-  end(period: { since: number; until: number }, isBatchFull: boolean): { facts: EventFacts; rows: AuditRow[] } {
+  end(period: { since: number; until: number }, isBatchFull: boolean): EventFacts {
     const { log, table, tag, stateOf } = this.#scope;
     const spellings = this.#row?.spellings(this.#scope.named ?? period.since);
-    const { rows, doubt } =
-      stateOf === undefined ? { rows: [], doubt: this.#rekeyed(period) } : this.#state(period.until, isBatchFull);
+    const doubt = stateOf === undefined ? this.#rekeyed(period) : this.#endState(period.until, isBatchFull);
     const gaps = stateOf === undefined ? this.#notices.gapsIn(period.since, period.until, table) : [];
     const [watch] = this.#own;
     if (stateOf === undefined && watch !== undefined && period.since < watch.arrived)
       gaps.unshift({ table: watch.table, since: period.since, until: watch.arrived });
     const { expired, lost, ...counts } = this.#counts;
-    const facts: EventFacts = {
+    return {
       log,
       ...counts,
       ...(expired > 0 && { expired }),
@@ -163,11 +172,27 @@ export class Selection {
       ...(spellings && { spellings }),
       ...(doubt !== undefined && { doubt }),
     };
-    return { facts, rows };
   }
 
-  #count(
-    { number, batch, layers, removals }: Arrived,
+  /** Yields the rows of a state, after `end`. */
+  *lastRows(): Generator<AuditRow> {
+    for (const [{ number, source, slots, layer }, copies] of this.#rows) {
+      const members = rawMembers(slots && layer);
+      const text = slots && (layer === undefined ? "" : rowText(members, this.#columns));
+      yield this.#rowOf({ number, ...source }, layer, text, members.get("key") ?? "", copies);
+    }
+  }
+
+  #count(event: Arrived, text: string | undefined): AuditRow {
+    const row = this.#rowOf(event, event.layers[DEPTH.head - 1], text);
+    this.#counts.count++;
+    if (row.absent !== undefined) this.#counts[row.absent]++;
+    return row;
+  }
+
+  #rowOf(
+    { number, batch, removals }: Omit<Arrived, "layers">,
+    head: string | undefined,
     text: string | undefined,
     key = `${number}`,
     copies = 1,
@@ -181,19 +206,15 @@ export class Selection {
       value: undefined,
       ...(copies > 1 && { copies }),
     };
-    this.#counts.count += copies;
     if (text !== undefined) {
       const who = type === "event" ? rawMembers(text).get("who") : undefined;
       return { ...row, value: utf8(text), caller: who?.startsWith('"') ? plainText(who) : undefined };
     }
-    const head = layers[DEPTH.head - 1];
     const { absent, by } = this.#notices.fateOf(number, batch.time, head, removals);
-    this.#counts[absent] += copies;
     const removal = by?.who === undefined ? undefined : { who: by.who, time: by.arrived };
     return { ...row, absent, ...(head !== undefined && { head }), ...(removal && { removal }) };
   }
 
-  /** Events add and remove copies of a key. The one with the highest rank has its last state. */
   #play(event: Arrived, tags: unknown): AuditRow[] {
     const row = event.layers[DEPTH.row - 1];
     const restore = event.layers.length === 0 ? this.#notices.naming("restore", event.number) : undefined;
@@ -203,39 +224,35 @@ export class Selection {
     }
     if (tags === undefined || (this.#describing.has(event.number) && row === undefined))
       return [this.#count({ ...event, layers: [] }, undefined)];
-    if (this.#describing.has(event.number)) this.#columns = parsed(row ?? "").columns;
-    const { from, to, copies, rank, clears } = fieldsOf(tags);
-    if (clears === true) this.#versions.clear();
-    if (typeof from === "string") this.#versionOf(from).copies -= 1;
-    if (typeof to !== "string" || typeof copies !== "number" || typeof rank !== "number") return [];
-    const version = this.#versionOf(to);
-    version.copies += copies;
-    if (rank >= version.rank) Object.assign(version, { rank, event });
+    if (this.#describing.has(event.number)) this.#columns = [parsed(row ?? "").columns ?? []].flat();
+    this.#rows.play(tags, this.#keep(event));
     return [];
   }
 
-  #versionOf(tag: string): Version {
-    const version = this.#versions.get(tag) ?? { copies: 0, rank: Number.NEGATIVE_INFINITY, event: undefined };
-    this.#versions.set(tag, version);
-    return version;
+  #keep({ number, batch, removals, layers }: Arrived): Kept {
+    if (this.#source?.batch.txId !== batch.txId || this.#source.removals !== removals)
+      this.#source = { batch: { ...batch, value: undefined }, removals };
+    const [source, row] = [this.#source, layers[DEPTH.row - 1]];
+    if (row === undefined) return { number, source, slots: undefined, layer: layers[DEPTH.head - 1] };
+    const slots = slotsIn(rawMembers(row));
+    if (JSON.stringify(slots) !== JSON.stringify(this.#slots)) this.#slots = slots;
+    return { number, source, slots: this.#slots, layer: this.#keepsValues ? row : undefined };
   }
 
-  #state(until: number, isBatchFull: boolean): { rows: AuditRow[]; doubt: EventFacts["doubt"] } {
+  #endState(until: number, isBatchFull: boolean): EventFacts["doubt"] {
     const watch = this.#notices.watchAt(this.#scope.table ?? "", until);
     if (watch?.number !== this.#floor || (this.#first ?? Number.POSITIVE_INFINITY) > this.#floor)
       throw falseFile("it does not begin where the log of that table does");
     // After a restore, the events that are left are again those of the table.
     for (const [restore, count] of this.#losses) if (restore.arrived >= until) this.#counts.lost += count;
-    const rows = [...this.#versions.values()].flatMap(({ copies, event }) => {
-      if (copies <= 0 || event === undefined) return [];
-      const layer = event.layers[DEPTH.row - 1];
-      const members = rawMembers(layer);
-      const { text, hasOthers } = rowText(members, this.#columns);
-      this.#hasFormerColumns ||= hasOthers;
-      return [this.#count(event, layer && text, members.get("key") ?? "", copies)];
-    });
-    if (!this.#notices.isSettledAt(watch, until)) return { rows, doubt: "unsettled" };
-    return { rows, doubt: isBatchFull ? "behind" : undefined };
+    const current = new Set(this.#columns.map((column) => fieldsOf(column).slot));
+    for (const [{ number, source, slots, layer }, copies] of this.#rows) {
+      this.#counts.count += copies;
+      if (slots !== undefined) this.#hasFormerColumns ||= slots.some((slot) => !current.has(slot));
+      else this.#counts[this.#notices.fateOf(number, source.batch.time, layer, source.removals).absent] += copies;
+    }
+    if (!this.#notices.isSettledAt(watch, until)) return "unsettled";
+    return isBatchFull ? "behind" : undefined;
   }
 
   #renamed(until: number): Pick<EventFacts, "nameThen"> {
@@ -261,20 +278,6 @@ export class Selection {
     if (named !== undefined && this.#ids.size > 1) return "rekeyed";
     return this.#row?.isRekeyed({ since: named ?? since, until }) ? "rekeyed" : undefined;
   }
-}
-
-/** Gives a row the columns that its table has now. */
-function rowText(layer: ReadonlyMap<string, string>, columns: unknown): { text: string; hasOthers: boolean } {
-  const slots: unknown = strictly(() => JSON.parse(layer.get("slots") ?? "[]"));
-  const values = [...rawMembers(layer.get("after")).values()];
-  const bySlot = new Map(values.map((value, index) => [Array.isArray(slots) ? slots[index] : undefined, value]));
-  const members = (Array.isArray(columns) ? columns : []).map((column) => {
-    const { slot, name, fill = "null" } = fieldsOf(column);
-    const value = bySlot.get(slot) ?? fill;
-    bySlot.delete(slot);
-    return `${JSON.stringify(name)}:${value}`;
-  });
-  return { text: `{${members.join(",")}}`, hasOthers: bySlot.size > 0 };
 }
 
 function parsed(layer: string): Readonly<Record<string, unknown>> {
