@@ -56,7 +56,7 @@ USERS_MAP = "public:sealane.gov.users"
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
-    "4e01275233020abe5fd9c8bb5df568efd0b4db268fe8d8c54af9cfa75823d296",  # this release
+    "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1246,8 +1246,13 @@ def fits(reading, given):
     return any(stands_for(given, each, reading.part, data) for each in forms)
 
 
-def typed_row_key(values):
+def row_values(columns):
+    return [json.loads(each) if each[0] == '"' else each for each in columns.values()]
+
+
+def typed_row_key(columns):
     """No two rows of a table get the same text."""
+    values = row_values(columns)
     return normal_json(values) if len(values) > 1 and any("," in each for each in values) else ",".join(values)
 
 
@@ -1835,8 +1840,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     if table is not None:
         facts.table = table
     if scope.tag is not None:
-        facts.row_key = [json.loads(each) if each[0] == '"' else each for each in (row.key or {}).values()]
-        facts.key = typed_row_key(facts.row_key).encode()
+        facts.row_key, facts.key = row_values(row.key or {}), typed_row_key(row.key or {}).encode()
         # A migration can add, drop or rename a column of a row without any event of that row.
         inside = [each.what for each in own if facts.since <= each.arrived < facts.until]
         more = {"migrations": inside.count("alter"), "isDropped": "drop" in inside,
