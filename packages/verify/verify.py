@@ -1721,7 +1721,7 @@ class RowTag:
         tags = json.loads(event.layers[1]) if self.tag and event.layers[1:] else None
         if tags and self.tag in (tags["from"], tags["to"]):
             self.first = min(self.first, event.number)
-            self.end = float("inf") if tags["to"] == self.tag and tags["copies"] >= 0 else event.number
+            self.end = float("inf") if tags["to"] == self.tag and tags.get("copies", -1) >= 0 else event.number
             if self.key is None and event.layers[3:] and (tags["to"] or tags["from"]) == self.tag:
                 self.key = raw_members(raw_members(event.layers[3])["key"])
 
