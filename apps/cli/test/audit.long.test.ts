@@ -128,9 +128,12 @@ describe("sealane audit", () => {
     expect(await exported(0, ["--table", "invoices", "--key", "1"], ["--table", "invoices", "--key", "1"])).toContain(
       "is complete: 2 events",
     );
+    const twice = ["--table", "invoices", "--key", "2", "--key", "1"];
+    await exported(0, ["--table", "invoices", "--key", "1"], twice, 1);
     await exported(0, ["--table", "invoices"], ["--log", "postgres"], 1);
 
     await psql("-c", "delete from invoices where customer = 17; delete from customers where id = 17");
+    expect(await audit(0, "check")).toContain("not checked: 2 events that no relay has sent");
     expect(await audit(1, "erase", "71")).toContain("nothing was erased");
     expect(await audit(1, "hold", "case", "--person", "17", "--kind", "customer")).toContain('kind "customers"');
     expect(await audit(2, "hold", "case", "--person", "17", "--person", "18")).toContain("takes one value");

@@ -65,10 +65,19 @@ export async function printCheck(
 ): Promise<void> {
   const { from: since, late: lateMs, full } = flags;
   if (full === true && since !== undefined) throw usageError("give --full or --from, not both");
-  const report = await withAudit(io, flags, (audit) => audit.check({ since, lateMs, full }));
+  const { report, status } = await withAudit(io, flags, async (audit) => ({
+    report: await audit.check({ since, lateMs, full }),
+    status: await audit.status(),
+  }));
+  const { waiting } = status;
   const { problems } = report;
   const lines = checkLines(report, since);
-  await io.printLine(flags.json === true ? JSON.stringify({ ok: problems === 0, ...report }) : lines.join("\n"));
+  if (waiting > 0) lines.push(`not checked: ${counted(waiting, "event")} that no relay has sent to the ledger yet`);
+  await io.printLine(
+    flags.json === true
+      ? JSON.stringify({ ok: problems === 0, ...report, ...(waiting > 0 && { waiting }) })
+      : lines.join("\n"),
+  );
   if (problems > 0)
     throw new CliError(
       "the check has found problems. If you know their cause, `sealane audit acknowledge` records that",
