@@ -5,7 +5,7 @@ import { type Compared, compareListed } from "./compare.js";
 import { pagesOf } from "./indexed.js";
 import type { OpenLog } from "./log.js";
 
-/** Only the last event before the period may serve. It shows the row as it was during the period. */
+/** Only the last event before the period may serve. It shows the row as it was in the period. */
 export async function namingEvent(log: OpenLog, scope: IndexedScope, noticed: Noticed): Promise<Compared | undefined> {
   const { table, tag, since } = scope;
   const own = noticed.notices.ofTable(table);

@@ -1,4 +1,4 @@
-/** Says when the history of a row may have events under other tags, as a verdict on its file does. */
+/** Says when a row may have events under other tags, as a verdict on its file does. */
 import { Notices } from "@sealane/receipt/audit";
 import { RowTag } from "@sealane/verify/internal";
 import { safeText, utf8 } from "@sealane/wire";

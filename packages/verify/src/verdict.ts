@@ -54,7 +54,7 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
    * @param timeMs - The time of the last transaction so far.
    */
   readonly onRows?: ((rows: readonly AuditRow[], timeMs: number | undefined) => void | Promise<void>) | undefined;
-  /** Hears how many rows each line had. Unlike `onRows`, it keeps no values of a table in memory. */
+  /** Hears how many rows each line had. Unlike `onRows`, it keeps no table's values in memory. */
   readonly onProgress?: ((rows: number, timeMs: number | undefined) => void) | undefined;
   /** Your time in ms since 1970, as from `Date.now()`. A file from the future is `limited`. */
   readonly now?: number | undefined;

@@ -58,7 +58,7 @@ export interface EventFacts {
   readonly migrations?: number;
   readonly isDropped?: true;
   /**
-   * The file has only one spelling of the row's key. It is limited if equal keys can have `several`,
+   * The file has only one spelling of the key. It is limited if equal keys can have `several`,
    * such as 1.0 and 1.00. That is `unknown` for a table that release 0.4.0 began to watch.
    */
   readonly spellings?: "several" | "unknown";
