@@ -128,8 +128,6 @@ describe("sealane audit", () => {
     expect(await exported(0, ["--table", "invoices", "--key", "1"], ["--table", "invoices", "--key", "1"])).toContain(
       "is complete: 2 events",
     );
-    const twice = ["--table", "invoices", "--key", "2", "--key", "1"];
-    await exported(0, ["--table", "invoices", "--key", "1"], twice, 1);
     await exported(0, ["--table", "invoices"], ["--log", "postgres"], 1);
 
     await psql("-c", "delete from invoices where customer = 17; delete from customers where id = 17");
@@ -186,6 +184,12 @@ describe("sealane audit", () => {
     expect(await audit(0, "erase", "30", "--without-person", "erase")).toMatch(/^erased 2 events/);
     expect(await audit(0, "detach", "--all", "--dry-run")).toBe("would detach: public.customers, public.invoices");
     expect(await audit(0, "detach", "--all")).toBe("detached: public.customers, public.invoices");
+
+    await psql("-c", `create table "User" (a text, b int, primary key (a, b)); insert into "User" values ('x,y', 1)`);
+    await writeFile(at("user.yaml"), "tables: { User: {} }");
+    await audit(0, "attach", "--settings", at("user.yaml"));
+    const row = ["--table", "User", "--key", "x,y", "--key", "1"];
+    expect(await exported(0, row, row)).toContain("is complete: 1 event");
 
     const follow = ["follow", "--once", "--table", "batches", "--endpoint", "/audit/batches", ...flags];
     for (const _ of ["first run", "second run"]) expect((await finished(launch(follow))).code).toBe(0);
