@@ -103,6 +103,11 @@ test.concurrent("check notices a packed event that is changed, deleted, added or
   await owner.query("select restore(100, 100, null, '[]', '[]', null, null)");
   expect(await all("select waiting(1000)")).toEqual(later);
   expect(await all("select (summary_of(id)).id from tables")).toEqual([null, null]);
+
+  // A damaged copy has lost a batch too.
+  await owner.query("delete from batches where last = 100");
+  await owner.query("select restore(0, 0, null, '[]', '[]', null, null)");
+  expect(await all("select waiting(1000)")).toHaveLength(100 + later.length);
 });
 
 test.concurrent("no event is lost to a reader while it moves, or while an older one waits", async () => {

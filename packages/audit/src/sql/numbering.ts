@@ -6,7 +6,7 @@
  * batches look into. A hole is closed when each transaction that could fill it has ended.
  */
 import { BATCH_EVENTS_MAX, BATCH_NOTICE_BYTES_MAX } from "../limits.js";
-import { ONE_PLAN, OWN_PATH } from "./settings.js";
+import { BY_INDEX, ONE_PLAN, OWN_PATH } from "./settings.js";
 
 /** The SQLSTATE with which a database says that the ledger has another history of its log. */
 export const NOT_THE_LOG = "SL001";
@@ -91,7 +91,7 @@ export const NUMBERING = `
     return query select b.last, b.mark, is_last is true from batches as b where b.last > recorded order by b.last limit 1;
   end $$;
 
-  -- After a migration or a restore, each event that is in no batch waits.
+  -- After a migration or a loss of batches, each event that is in no batch waits. It reads all batches.
   create function sealane_audit.renumbered() returns void language sql as $$
     update state set numbered = (select coalesce(max(last), 0) from batches),
       high = (select coalesce(max(id), 0) from batches, unnest(ids) as id);
@@ -106,12 +106,15 @@ export const NUMBERING = `
   -- of this database, or are lost. They are given in runs, or by release 0.4.0 as an object.
   create function sealane_audit.restore(
     agreed bigint, recorded bigint, recorded_mark uuid, matched jsonb, lost jsonb, actor text, more text
-  ) returns void language plpgsql as $$
+  ) returns void language plpgsql ${BY_INDEX} as $$
   declare
-    straddling bigint[];
+    straddling bigint[]; free int8multirange; is_sound boolean; top bigint;
   begin
     perform from state for update;
-    perform drop_parts(1, numbered) from state; -- Another server may also hash differently.
+    perform drop_parts(first, first) from index_parts; -- Another server may also hash differently.
+    select unnumbered_ids() + coalesce(range_agg(int8range(id, id + 1)) filter (where id > 0), '{}'),
+        agreed + count(*) = (select numbered from state)
+      into free, is_sound from numbered(agreed + 1, (select numbered from state));
     straddling := array(select id from numbered((select coalesce(max(last), 0) + 1 from batches where last <= agreed), agreed) order by number);
     delete from batches where last > agreed;
     if straddling <> '{}' then insert into batches (last, ids) values (agreed, straddling); end if;
@@ -125,7 +128,14 @@ export const NUMBERING = `
     ) as own group by (n - 1) / ${BATCH_EVENTS_MAX};
     update batches set mark = coalesce(recorded_mark, mark) where last = recorded;
     update state set place = place();
-    perform renumbered();
+    if is_sound then
+      select free - coalesce(range_agg(int8range(id, id + 1)), '{}'), max(id) into free, top from numbered(agreed + 1, recorded) where id > 0;
+      update state set numbered = recorded, high = greatest(high, top) returning free * int8multirange(int8range(1, high + 1)) into free;
+      delete from holes;
+      insert into holes (batch, ids) select 0, free where not isempty(free);
+    else
+      perform renumbered();
+    end if;
     perform unpack_unnumbered();
     perform announce('restore', jsonb_build_object('events', spans), actor => actor, more => more)
       from jsonb_array_elements(lost) as spans;
