@@ -3,6 +3,7 @@
 import type { Span } from "@sealane/receipt/audit";
 import { errorCode } from "@sealane/wire";
 import { HAS_CONTENT } from "./claims.js";
+import { readNotices } from "./compare.js";
 import { strip } from "./forget.js";
 import { indexAll } from "./indexer.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
@@ -10,10 +11,11 @@ import { groupsOf, headOf, type Note, type OpenLog, signed } from "./log.js";
 import { isMigrated } from "./migrated.js";
 import { take } from "./relay.js";
 import type { DryRun, TableCount } from "./removal.js";
+import { DecisionsAndRemoved } from "./removed.js";
 import { matchesIn, type Plan, planOf } from "./restore-plan.js";
 import { search } from "./search.js";
 import { type Found, numberedIn } from "./stored.js";
-import { type Decisions, readDecisions, type Undone, undoneIn } from "./undone.js";
+import { type Decisions, type Undone, undoneIn } from "./undone.js";
 
 /** The optional lists are there only if they are not empty. */
 export interface Restored {
@@ -40,18 +42,23 @@ export async function declareRestore(log: OpenLog, options: Note & DryRun): Prom
   );
   const { agreed = await numberedIn(query), matched = [], lost = [] } = plan ?? {};
   const isReal = options.dryRun !== true;
+  const hasIndex = await isMigrated(query);
   if (plan !== undefined && isReal) {
     // The original may still be running. Then it wins, and the next batch here is refused.
     const notices = lost.length === 0 ? [[]] : [...groupsOf(lost, BATCH_EVENTS_MAX)];
     const sql = "select restore($1::bigint, $2::bigint, $3::uuid, $4::jsonb, $5::jsonb, $6, $7)";
-    const given = (await isMigrated(query)) ? matched : Object.fromEntries([...matchesIn(matched)].flat());
+    if (hasIndex) await dropIndex(log);
+    const given = hasIndex ? matched : Object.fromEntries([...matchesIn(matched)].flat());
     await slowQuery(sql, Math.min(agreed, head.count), head.count, head.mark, given, notices, ...signed(options));
   }
-  const decisions = await readDecisions(log, until);
+  const decisions = new DecisionsAndRemoved(
+    matched.reduce((last, run) => Math.max(last, run.number + run.count), agreed),
+  );
+  await readNotices(log, until, decisions);
   const erasedAgainIn = await forgetAgain(log, decisions, { agreed, matched, lost }, isReal);
   const isLost = (number: number) => has(lost, number) || decisions.naming("restore", number) !== undefined;
   if (isReal) await acceptAgain(log, decisions, isLost);
-  if (isReal && (await isMigrated(query))) await indexAll(log);
+  if (isReal && hasIndex) await indexAll(log);
   const undone = await undoneIn(query, decisions, isLost);
   return {
     lost: lost.reduce((sum, [first, last]) => sum + last - first + 1, 0),
@@ -61,8 +68,24 @@ export async function declareRestore(log: OpenLog, options: Note & DryRun): Prom
   };
 }
 
+/** Otherwise `restore` would drop the whole index in one statement. */
+async function dropIndex({ query, signal }: OpenLog): Promise<void> {
+  const sql = `select first, drop_parts(first, first)
+    from (select first from index_parts where first > $1::bigint order by first limit 1) as part`;
+  for (let first: number | undefined = 0; first !== undefined; ) {
+    signal.throwIfAborted();
+    const [part]: readonly { first: number }[] = await query(sql, first);
+    first = part?.first;
+  }
+}
+
 /** Repeats each erasure and expiry that the ledger knows. */
-async function forgetAgain(log: OpenLog, decisions: Decisions, plan: Plan, isReal: boolean): Promise<TableCount[]> {
+async function forgetAgain(
+  log: OpenLog,
+  { removed, rowless }: DecisionsAndRemoved,
+  plan: Plan,
+  isReal: boolean,
+): Promise<TableCount[]> {
   type Row = Found & { depth: number | null; table: string | null };
   const sql = {
     columns: `e.depth, (select settings->>'table' from tables where id = table_of(e)) as table`,
@@ -77,14 +100,11 @@ async function forgetAgain(log: OpenLog, decisions: Decisions, plan: Plan, isRea
         pairs,
       );
   }
-  const removals = decisions.all.filter(({ what }) => what === "erase" || what === "expire");
-  const keepsRow = (number: number) => removals.every(({ events, kept }) => !has(events, number) || has(kept, number));
   const counts = new Map<string | null, number>();
   for await (const found of withContent()) {
-    const named = found.filter(({ number }) => decisions.naming("erase", number) ?? decisions.naming("expire", number));
-    const due = named.filter(({ number, depth }) => depth === null || !keepsRow(number));
+    const due = found.filter(({ number, depth }) => (depth === null ? removed : rowless).has(number));
     for (const { table } of due) counts.set(table, (counts.get(table) ?? 0) + 1);
-    if (isReal) await strip(log, due, ({ number, after }) => after !== null && keepsRow(number));
+    if (isReal) await strip(log, due, ({ number, after }) => after !== null && !rowless.has(number));
   }
   return [...counts].map(([table, events]) => ({ table, events }));
 }

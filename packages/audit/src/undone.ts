@@ -45,7 +45,7 @@ export class Decisions extends Notices {
   }
 }
 
-export async function readDecisions(log: OpenLog, until: Date): Promise<Decisions> {
+async function readDecisions(log: OpenLog, until: Date): Promise<Decisions> {
   const decisions = new Decisions();
   await readNotices(log, until, decisions);
   return decisions;

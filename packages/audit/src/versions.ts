@@ -3,6 +3,7 @@
 import { randomUUID } from "node:crypto";
 import type { OpenLog } from "./log.js";
 import { isMigrated } from "./migrated.js";
+import { NumberSet } from "./number-set.js";
 import { stepsOf } from "./steps.js";
 import { numberedIn } from "./stored.js";
 
@@ -11,34 +12,16 @@ const FROM_SUMMARY = "kept_step($1::int, $2::bigint, $3)";
 const OF_VERSION_2 = "(select 'done' as outcome, array(select versions($1::int, $2::bigint)) as numbers) as step";
 const TABLES_SINCE = "select id from tables where ended is null or ended_at >= $1::timestamptz";
 
-/** A set of numbers of events, with one bit for each. It answers only for those up to `last`. */
-export class Versions {
-  readonly #bits: Uint8Array;
-
-  constructor(last: number) {
-    this.#bits = new Uint8Array(Math.floor(last / 8) + 1);
-  }
-
-  add(number: number): void {
-    const at = Math.floor(number / 8);
-    this.#bits[at] = (this.#bits[at] ?? 0) | (1 << (number % 8));
-  }
-
-  has(number: number): boolean {
-    return ((this.#bits[Math.floor(number / 8)] ?? 0) & (1 << (number % 8))) !== 0;
-  }
-}
-
 /** The events that hold the rows after the event `last`. */
-export async function versionsOf(log: OpenLog, tableId: number, last: number): Promise<Versions> {
-  const found = new Versions(last);
+export async function versionsOf(log: OpenLog, tableId: number, last: number): Promise<NumberSet> {
+  const found = new NumberSet(last);
   await collect(log, (await isMigrated(log.query)) ? IN_STEPS : OF_VERSION_2, tableId, last, found);
   return found;
 }
 
 /** The events up to `last` that hold a row then or now. It continues from the last expiry. */
-export async function readKept(log: OpenLog, before: Date, last: number): Promise<Versions> {
-  const kept = new Versions(last);
+export async function readKept(log: OpenLog, before: Date, last: number): Promise<NumberSet> {
+  const kept = new NumberSet(last);
   for (const { id } of await log.query<{ id: number }>(TABLES_SINCE, before.toISOString()))
     for (const end of new Set([last, await numberedIn(log.query)])) await collect(log, FROM_SUMMARY, id, end, kept);
   return kept;
@@ -51,7 +34,7 @@ export async function summarize(log: OpenLog, before: Date, last: number): Promi
   for await (const _ of stepsOf(log, "drop_summaries_step($1::timestamptz)", before.toISOString()));
 }
 
-async function collect(log: OpenLog, call: string, tableId: number, last: number, found: Versions): Promise<void> {
+async function collect(log: OpenLog, call: string, tableId: number, last: number, found: NumberSet): Promise<void> {
   for await (const { numbers } of stepsOf<{ numbers: number[] | null }>(log, call, tableId, last, randomUUID()))
     for (const number of numbers ?? []) found.add(number);
 }
