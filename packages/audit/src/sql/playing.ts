@@ -4,6 +4,7 @@
  * A _playback_ keeps its progress between statements, with one _tally_ for each tag. Both tables
  * are unlogged, and hold no value of a row. After a crash they are empty, and the work begins anew.
  */
+import { BLOCK_IDS } from "./packing.js";
 import { STEPWISE } from "./stepping.js";
 
 export const PLAYING_TABLES = `
@@ -46,11 +47,15 @@ export const PLAYING = `
   $$;
   -- Where the index has no part, it also returns the events of other tables.
   create function sealane_audit.played_by_number(which int, low bigint, high bigint) returns setof played language sql stable as $$
-    select e.* from (
+    with proposed as materialized (
       select * from in_lists(jsonb_build_object(which, null), false, '{(,)}', low, high) union all
       select own.* from unnest(unindexed('{}', low, high)) as span, numbered(lower(span), upper(span) - 1) as own
-    ) as n, lateral (
-      select id, n.number, table_id, what, from_tag, to_tag, copies, rank from event_with(n.id) limit 1) as e
+    ) select e.* from proposed as n, lateral (
+      select id, n.number, table_id, what, from_tag, to_tag, copies, rank from events where id = n.id limit 1) as e
+    union all select id, numbers[array_position(ids, id)], table_id, what, from_tag, to_tag, copies, rank from (
+      select id & -${BLOCK_IDS} as block, range_agg(int8range(id, id + 1)) as spans, array_agg(id) as ids, array_agg(number) as numbers
+      from proposed where id < (select max(base) + ${BLOCK_IDS} from packs) group by 1
+    ) as blocks, packed_in(block, spans)
   $$;
 
   -- What each event does to each of its tags.
