@@ -74,7 +74,9 @@ test("erase and release do not read the events of other customers", async () => 
   }
   async function held(hold: object) {
     await audit.hold("case", hold);
-    return measured(() => releasedBy(audit, "case")).finally(() => audit.release("case"));
+    const cost = await measured(() => releasedBy(audit, "case"));
+    await audit.release("case");
+    return cost;
   }
   async function costs(first: number, last: number) {
     await app.query(tradeSql(first, last));
@@ -100,7 +102,7 @@ test("erase and release do not read the events of other customers", async () => 
   expect(few.heldPerson.result).toEqual({ addresses: 2, cities: 2, customers: 1, lines: 1, orders: 2, staff: 1 });
   for (const [name, { result, buffers }] of Object.entries(few)) {
     expect.soft(many[name].result, name).toEqual(result);
-    // The index has more parts now. To read one event of each new customer would take 4,500 buffers.
+    // The index has more parts now. One event of each new customer would take 4,500 buffers.
     expect.soft(many[name].buffers - buffers, name).toBeLessThan(3_000);
   }
 });
