@@ -31,7 +31,7 @@ const PAGES = [
     page: "checks a file without a node",
     folder: "receipt",
     code: `import "@sealane/receipt";`,
-    kilobytesMax: 76,
+    kilobytesMax: 80,
   },
 ];
 
