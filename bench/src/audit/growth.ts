@@ -16,12 +16,6 @@ const SCHEMA = `
   create table invoices (id int primary key, customer int references customers, cents int, state text, note text);
   create index on customers (address);
   create index on invoices (customer)`;
-/** A vacuum or a checkpoint would count for whichever job runs then. Both follow the filling. */
-const SETTINGS = [
-  "alter system set autovacuum = off",
-  "alter system set checkpoint_timeout = '1h'",
-  "select pg_reload_conf()",
-];
 const TABLES = { addresses: { person: "id" }, customers: { person: "id" }, invoices: { person: "customer" } };
 /** Each customer of a day makes ten events in four rows. */
 const DAY_CUSTOMERS = 1_000;
@@ -51,7 +45,6 @@ export async function* benchAuditGrowth(isQuick: boolean): AsyncGenerator<Sectio
     const postgres = await startPostgres(directory);
     const closing: (() => Promise<unknown>)[] = [() => postgres.stop()];
     try {
-      await postgres.run("psql", "postgres", ...SETTINGS.flatMap((sql) => ["-c", sql]));
       const days = isQuick ? 2 : 20;
       const few = await grownShop(postgres, directory, days, closing);
       const many = await grownShop(postgres, directory, 10 * days, closing);

@@ -25,8 +25,9 @@ const CONTESTANTS: Readonly<Record<string, string | Watched>> = {
   sealane: {},
   "sealane, with person and omit": { person: "bid", omit: ["filler"] },
 };
-const LOG_BYTES = `select coalesce(sum(pg_total_relation_size(oid)), 0)::float8 as bytes from pg_class
+const LOG_TABLES = `select oid, oid::regclass::text as table from pg_class
   where relkind = 'r' and relnamespace::regnamespace::text like '%audit'`;
+const LOG_BYTES = `select coalesce(sum(pg_total_relation_size(oid)), 0)::float8 as bytes from (${LOG_TABLES}) as own`;
 
 interface Bench {
   readonly postgres: Postgres;
@@ -98,8 +99,10 @@ async function pgbench({ postgres, newDatabase, open }: Bench, isQuick: boolean)
       await postgres.run("pgbench", "-n", "-t", `${transactions}`, name);
       await audit?.flush();
       await audit?.close();
+      for (const { table } of (await pool.query(LOG_TABLES)).rows) await pool.query(`vacuum ${table}`);
       bytes.push(((await size()) - bytesBefore) / (4 * transactions));
       cpu.push((1_000 * (postgres.cpuMs() - cpuBefore)) / transactions);
+      await pool.query(`vacuum ${TABLES}`);
     }
   }
   const peer = contestants.find(({ contestant }) => contestant === PLAIN);

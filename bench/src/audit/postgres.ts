@@ -7,6 +7,8 @@ import { promisify } from "node:util";
 const DEBIAN = "/usr/lib/postgresql";
 /** Linux counts processor time in hundredths of a second. */
 const TICK_MS = 10;
+/** A vacuum or a checkpoint of one database would count for whichever contestant runs then. */
+const QUIET = "-c autovacuum=off -c checkpoint_timeout=1h";
 
 export interface Postgres {
   readonly connection: { readonly host: string; readonly user: string };
@@ -29,7 +31,7 @@ export async function startPostgres(host: string): Promise<Postgres> {
   const run = async (program: string, ...args: string[]) =>
     (await promisify(execFile)(join(bin, program), args, options)).stdout;
   await run("initdb", "-U", "owner", "-A", "trust", "-E", "UTF8", "--no-locale", "--no-sync");
-  await run("pg_ctl", "start", "-w", "-l", "log", "-o", `-k ${host} -c listen_addresses=`);
+  await run("pg_ctl", "start", "-w", "-l", "log", "-o", `-k ${host} -c listen_addresses= ${QUIET}`);
   const [pid] = readFileSync(join(host, "postmaster.pid"), "utf8").split("\n");
   const read = (path: string): string => {
     try {
