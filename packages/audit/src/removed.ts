@@ -1,4 +1,4 @@
-/** What a restore needs to know of all erasures and expiries: two bits for each event. */
+/** What a restore needs to know of all erasures and expiries: three bits for each event. */
 import { Notices, type Span } from "@sealane/receipt/audit";
 import { fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
 import { NumberSet } from "./number-set.js";
@@ -10,6 +10,8 @@ export class DecisionsAndRemoved extends Decisions {
   /** The events that have lost content, and those among them that have also lost their row. */
   readonly removed: NumberSet;
   readonly rowless: NumberSet;
+  /** Those that have lost their row to an erasure. */
+  readonly erased: NumberSet;
   readonly #last: number;
 
   /** It answers only for the events up to the number `last`. */
@@ -17,6 +19,7 @@ export class DecisionsAndRemoved extends Decisions {
     super();
     this.removed = new NumberSet(last);
     this.rowless = new NumberSet(last);
+    this.erased = new NumberSet(last);
     this.#last = last;
   }
 
@@ -29,7 +32,9 @@ export class DecisionsAndRemoved extends Decisions {
       const withRow = new Set(this.#numbersIn(kept));
       for (const each of this.#numbersIn(events)) {
         this.removed.add(each);
-        if (!withRow.has(each)) this.rowless.add(each);
+        if (withRow.has(each)) continue;
+        this.rowless.add(each);
+        if (what === "erase") this.erased.add(each);
       }
     }
     if (batch.all.every(({ what }) => isRemoval(what))) return;

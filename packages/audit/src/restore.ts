@@ -9,6 +9,7 @@ import { indexAll } from "./indexer.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { groupsOf, headOf, type Note, type OpenLog, signed } from "./log.js";
 import { isMigrated } from "./migrated.js";
+import type { NumberSet } from "./number-set.js";
 import { take } from "./relay.js";
 import type { DryRun, TableCount } from "./removal.js";
 import { DecisionsAndRemoved } from "./removed.js";
@@ -16,6 +17,7 @@ import { matchesIn, type Plan, planOf } from "./restore-plan.js";
 import { search } from "./search.js";
 import { type Found, numberedIn } from "./stored.js";
 import { type Decisions, type Undone, undoneIn } from "./undone.js";
+import { currentVersions } from "./versions.js";
 
 /** The optional lists are there only if they are not empty. */
 export interface Restored {
@@ -79,10 +81,13 @@ async function dropIndex({ query, signal }: OpenLog): Promise<void> {
   }
 }
 
-/** Repeats each erasure and expiry that the ledger knows. */
+/**
+ * Repeats each erasure and expiry that the ledger knows. An expired version of a row can be the
+ * current one again. It then keeps its row, or no comparison would see a change of it.
+ */
 async function forgetAgain(
   log: OpenLog,
-  { removed, rowless }: DecisionsAndRemoved,
+  { removed, rowless, erased }: DecisionsAndRemoved,
   plan: Plan,
   isReal: boolean,
 ): Promise<TableCount[]> {
@@ -101,10 +106,14 @@ async function forgetAgain(
       );
   }
   const counts = new Map<string | null, number>();
+  let current: NumberSet | undefined;
+  const losesRow = (number: number) => erased.has(number) || (rowless.has(number) && !current?.has(number));
   for await (const found of withContent()) {
-    const due = found.filter(({ number, depth }) => (depth === null ? removed : rowless).has(number));
+    if (isReal && found.some(({ number }) => rowless.has(number) && !erased.has(number)))
+      current ??= await currentVersions(log);
+    const due = found.filter(({ number, depth }) => (depth === null ? removed.has(number) : losesRow(number)));
     for (const { table } of due) counts.set(table, (counts.get(table) ?? 0) + 1);
-    if (isReal) await strip(log, due, ({ number, after }) => after !== null && !rowless.has(number));
+    if (isReal) await strip(log, due, ({ number, after }) => after !== null && !losesRow(number));
   }
   return [...counts].map(([table, events]) => ({ table, events }));
 }

@@ -1,6 +1,7 @@
 /** Finds the events that hold the rows of a table at some moment (docs/spec/audit-log.md §3). */
 
 import { randomUUID } from "node:crypto";
+import { indexAll } from "./indexer.js";
 import type { OpenLog } from "./log.js";
 import { isMigrated } from "./migrated.js";
 import { NumberSet } from "./number-set.js";
@@ -16,6 +17,17 @@ const TABLES_SINCE = "select id from tables where ended is null or ended_at >= $
 export async function versionsOf(log: OpenLog, tableId: number, last: number): Promise<NumberSet> {
   const found = new NumberSet(last);
   await collect(log, (await isMigrated(log.query)) ? IN_STEPS : OF_VERSION_2, tableId, last, found);
+  return found;
+}
+
+/** The numbered events that hold the rows of all watched tables. */
+export async function currentVersions(log: OpenLog): Promise<NumberSet> {
+  const [last, hasIndex] = [await numberedIn(log.query), await isMigrated(log.query)];
+  // Otherwise each table would read the whole log.
+  if (hasIndex) await indexAll(log);
+  const found = new NumberSet(last);
+  for (const { id } of await log.query<{ id: number }>("select id from tables where ended is null"))
+    await collect(log, hasIndex ? FROM_SUMMARY : OF_VERSION_2, id, last, found);
   return found;
 }
 
