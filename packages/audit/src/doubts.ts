@@ -2,6 +2,7 @@
 import { type Changed, nameChangedKeys, nameNewKeys } from "./changed-keys.js";
 import type { Choice } from "./choose.js";
 import { type Claim, ownersIn } from "./claims.js";
+import { nameCutLinks } from "./cut-links.js";
 import { nameIndirect, readUnjudged } from "./indirect.js";
 import type { Kind, Kinds } from "./kinds.js";
 import type { Leftovers } from "./left.js";
@@ -41,6 +42,7 @@ export async function nameDoubts(
   const underOtherValues = await nameOtherValues(log, kinds, findings, answers, left);
   const earlier = await nameEarlierEvents(log, kinds, findings, left);
   const ownerless = await decideOwnerless(log, kinds, findings, answers, left);
+  if (findings.target !== undefined) await nameCutLinks(log.slowQuery, kinds, findings.target, left);
   const leads = [...underOtherValues, ...earlier, ...(await nameOtherTables(log, kinds, findings, answers, left))];
   // An event without a claim is found only through the other events of its row.
   return leads.some(({ claims }) => claims.length === 0) ? [...leads, ...ownerless] : leads;

@@ -22,6 +22,10 @@ const REASONS = {
     false,
     "such persons can refer to this table, but no event refers to these changed or deleted rows. If you know one as this person's, erase its key",
   ],
+  "expired-link": [
+    false,
+    "the log has rows of this table without a person, and the events that said whose they once were may have expired. Only an expiry after their deletion removes them",
+  ],
   kept: [false, "their kind or their person is not known, and you chose to keep such events"],
   ownerless: [
     true,

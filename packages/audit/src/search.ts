@@ -46,7 +46,11 @@ export function scopeOf(tableId: number, slot: number): number {
 
 /** Finds notices by their `what`, and also each `truncate`. */
 export function actionClues(...actions: string[]): Clues {
-  return { values: { sql: `array[${actions.map(literal)}]`, scopes: [SCOPE.action] } };
+  return { values: actionTerms(...actions) };
+}
+
+export function actionTerms(...actions: string[]): NonNullable<Clues["values"]> {
+  return { sql: `array[${actions.map(literal)}]`, scopes: [SCOPE.action] };
 }
 
 /** The index does not know the table of an event of release 0.3.0. */

@@ -33,6 +33,8 @@ export const LIST = { programs: 0, release030: -1 } as const;
 /** Where a term stands. The scope of a column is `SLOTS_MAX * table + slot`. */
 export const SCOPE = { person: 0, who: 1, action: 2 } as const;
 export const SLOTS_MAX = 65_536;
+/** If an event leaves a row without its person, its table's id and this word are an action. */
+export const DISOWNING = "disown";
 
 export const INDEX_TABLES = `
   create table sealane_audit.index_slots (scope bigint primary key);
@@ -79,14 +81,15 @@ const TERMS = `
     select number, persons[1] as value, ${SCOPE.person} as scope from own where persons[1] is not null
     union all select number, persons[2], ${SCOPE.person} from own where nullif(persons[2], persons[1]) is not null
     union all select number, who, ${SCOPE.who} from own where who is not null and not is_notice
-    union all select number, what, ${SCOPE.action} from own where what is not null and (is_notice or what = 'truncate')
+    union all select number, case when is_disowning then table_id || '${DISOWNING}' else what end, ${SCOPE.action} from own
+      where what is not null and (is_notice or is_disowning or what = 'truncate')
     union all select * from (
       select number, unnest(array_remove(array[after[slot], nullif(before[slot], after[slot])], null)), table_id::bigint * ${SLOTS_MAX} + slot
       from (select number, table_id, before, after, unnest((slots->>table_id::text)::int[]) as slot from own where slots is not null) as cells
     ) as keys offset 0
   ) as named`;
-const TERM_COLUMNS =
-  "n.number, table_id, from_tag, to_tag, persons, who, what, notice is not null as is_notice, before, after";
+const TERM_COLUMNS = `n.number, table_id, from_tag, to_tag, persons, who, what, notice is not null as is_notice, before, after,
+  is_erasable and after is not null and persons[1] is null as is_disowning`;
 
 export const INDEXING = `
   create function sealane_audit.tag_hash(tag bytea) returns int language sql immutable as $$
