@@ -118,9 +118,8 @@ export class Audit {
   }
 
   /**
-   * Compares the events with the ledger, and the tables with the events. It blocks no writer. An
-   * event that is erased meanwhile counts as removed. In a large log it continues from its last
-   * run, and `partial` says what it has read.
+   * Compares the events with the ledger, and the tables with the events. It blocks no writer. In a
+   * large log it continues from its last run, and `partial` says what it has read.
    */
   async check({ lateMs = LATE_MS_DEFAULT, since, full = false }: CheckOptions = {}): Promise<Report> {
     if (typeof full !== "boolean") throw misuse(new TypeError('"full" must be true or false'));
@@ -167,7 +166,8 @@ export class Audit {
   async *export(options: ExportOptions = {}): AsyncGenerator<string, void> {
     requireExportOptions(options);
     const subject = options.table === undefined ? undefined : await this.#find(options.table);
-    yield* exportFile(this.#log, this.#options.serviceCertificate, await this.#now(), options, subject);
+    const { serviceCertificate, onWarning = warnProcess } = this.#options;
+    yield* exportFile(this.#log, serviceCertificate, await this.#now(), options, subject, onWarning);
   }
 
   /**

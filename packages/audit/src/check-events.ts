@@ -8,6 +8,7 @@ import { isWhole } from "./event.js";
 import type { Findings } from "./findings.js";
 import { removalsOf } from "./indexed.js";
 import type { OpenLog } from "./log.js";
+import { RemovedMeanwhile } from "./meanwhile.js";
 import { strangersAmong } from "./strangers.js";
 import type { Decisions } from "./undone.js";
 
@@ -22,6 +23,7 @@ export class EventCheck {
   readonly #findings: Findings;
   readonly #lateMs: number;
   readonly #until: Date;
+  readonly #meanwhile: RemovedMeanwhile;
   /** The erasures and expiries of one range of events. */
   #near = { range: -1, removals: new Notices() };
 
@@ -31,6 +33,7 @@ export class EventCheck {
     this.#findings = findings;
     this.#lateMs = scope.lateMs;
     this.#until = scope.until;
+    this.#meanwhile = new RemovedMeanwhile(log);
   }
 
   async all({ since, until }: Period): Promise<Progress> {
@@ -73,7 +76,8 @@ export class EventCheck {
           range: rangeOf(number),
           removals: (await removalsOf(this.#log, [number], this.#until)).removals,
         };
-      const verdict = verdictOn(each, this.#notices, this.#near.removals, this.#lateMs);
+      const known = verdictOn(each, this.#notices, this.#near.removals, this.#lateMs);
+      const verdict = known === "removed" ? ((await this.#meanwhile.fateOf(each)) ?? known) : known;
       this.counts.events += 1;
       if (verdict === "erased" || verdict === "expired" || verdict === "lost") this.counts[verdict] += 1;
       else if (verdict !== undefined && this.#findings.add({ problem: verdict, number }, { number })) {

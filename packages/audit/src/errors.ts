@@ -23,6 +23,8 @@ export type AuditErrorCode =
   | "no-hold"
   /** The log has never watched that table or row. */
   | "not-watched"
+  /** An erasure or expiry has taken events of the file while it was written. Export again. */
+  | "overtaken"
   /** The database has not answered. The statement may still complete. */
   | "timeout";
 

@@ -3,18 +3,9 @@
 import { auditFileEnd, auditFilePage, auditFileStart, DEPTH, EVENTS_FORMAT_2, Notices } from "@sealane/receipt/audit";
 import { EVENTS_FORMAT_3, Listing, type Noticed, readNoticed } from "@sealane/verify/internal";
 import { isDate } from "@sealane/wire/internal";
-import {
-  type Compared,
-  compare,
-  compareListed,
-  isBack,
-  lastBefore,
-  noticePages,
-  type Period,
-  readNotices,
-} from "./compare.js";
+import { type Compared, compare, compareListed, lastBefore, noticePages, type Period, readNotices } from "./compare.js";
 import { AuditError, misuse } from "./errors.js";
-import { isWhole } from "./event.js";
+import { EventLines } from "./event-lines.js";
 import { fromIndex, pagesOf, removalsOf } from "./indexed.js";
 import type { OpenLog } from "./log.js";
 import { namingEvent } from "./naming.js";
@@ -57,6 +48,7 @@ export async function* exportFile(
   now: Date,
   options: ExportOptions,
   subject: Subject | undefined,
+  onWarning: (text: string) => void,
 ): AsyncGenerator<string, void> {
   const { record, at } = options;
   const until = isDate(at) ? new Date(at.getTime() + 1) : (options.until ?? now);
@@ -66,26 +58,38 @@ export async function* exportFile(
   const choice =
     subject && (await choose(log, subject, options, until, noticed?.notices ?? (await readNotices(log, now))));
   const period = { since: choice?.since ?? options.since ?? new Date(0), until, record };
+  const events = new EventLines(log);
   const lines =
-    noticed && choice ? indexedLines(log, period, now, choice, noticed) : allLines(log, period, now, choice);
+    noticed && choice
+      ? indexedLines(log, events, period, now, choice, noticed)
+      : allLines(log, events, period, now, choice);
   yield auditFileStart(serviceCertificate);
   for await (const line of lines) yield auditFilePage(line);
+  if (options.key !== undefined && events.hasBareRow)
+    onWarning("to show the key, the file has the values of an earlier version of this row. It does not list them");
   yield auditFileEnd();
 }
 
 /** Format 2 has a line for each event of the period. */
-async function* allLines(log: OpenLog, period: Period, now: Date, choice: Choice | undefined): AsyncGenerator<string> {
+async function* allLines(
+  log: OpenLog,
+  events: EventLines,
+  period: Period,
+  now: Date,
+  choice: Choice | undefined,
+): AsyncGenerator<string> {
   const { until, record } = period;
   yield JSON.stringify({ format: EVENTS_FORMAT_2, log: log.name, ...choice?.scope });
   const notices = new Notices();
   yield* noticePages(log, { until: until > now ? until : now, record }, notices);
   for await (const each of compare(log, period))
-    yield "page" in each ? each.page : JSON.stringify(lineOf(each, choice?.depthOf(each) ?? DEPTH.whole, [notices]));
+    yield "page" in each ? each.page : await events.of(each, choice?.depthOf(each) ?? DEPTH.whole, [notices]);
 }
 
 /** Format 3 has only the events that the ledger's index lists. */
 async function* indexedLines(
   log: OpenLog,
+  events: EventLines,
   { since, until, record }: Period,
   now: Date,
   choice: Choice,
@@ -112,22 +116,10 @@ async function* indexedLines(
       for await (const each of compareListed(log, listed)) {
         const earlier = each.number === naming?.number ? DEPTH.row : 0;
         const depth = each.time === named ? earlier : choice.depthOf(each);
-        yield JSON.stringify(lineOf(each, depth, [noticed.notices, removals]));
+        yield await events.of(each, depth, [noticed.notices, removals]);
       }
     }
   }
-}
-
-function lineOf(event: Compared, wanted: number, notices: readonly Notices[]): object {
-  const { stored, sealed } = event;
-  if (stored === undefined || sealed === undefined || wanted === 0) return {};
-  // What a restore has brought back stays out of the file.
-  const hasAll = isWhole(stored) && !notices.some((each) => isBack(event, each));
-  if (stored.oldDigest !== null)
-    return hasAll && wanted === DEPTH.whole ? { salt: stored.salt, event: stored.oldText } : {};
-  const canShowRow = wanted === DEPTH.row && sealed.layers.length === DEPTH.row;
-  const depth = hasAll || canShowRow ? wanted : Math.min(wanted, DEPTH.head);
-  return { seed: sealed.seeds[depth], layers: sealed.layers.slice(0, depth) };
 }
 
 async function choose(

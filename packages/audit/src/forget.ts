@@ -10,6 +10,7 @@ import { readCover, readHolds, type StoredHold } from "./holds.js";
 import { indexAll } from "./indexer.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { groupsOf, type Note, type OpenLog, signed, spansOf } from "./log.js";
+import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
 import { eventsPerVacuum, pack } from "./room.js";
 import { search } from "./search.js";
@@ -107,11 +108,12 @@ interface Decision {
  * @throws {AuditError} `held` if a hold has begun meanwhile.
  */
 export async function strip(
-  { query, signal }: OpenLog,
+  log: OpenLog,
   found: readonly Found[],
   keepsRow: (event: Stored) => boolean,
   notice?: Decision,
 ): Promise<void> {
+  const { query, signal } = log;
   const sql = `select strip($1::json, $2, $3::jsonb, $4, $5) ${notice === undefined ? "" : "from require_holds($6::jsonb)"}`;
   for await (const events of storedAt(query, found)) {
     signal.throwIfAborted();
@@ -131,5 +133,7 @@ export async function strip(
         throw new AuditError("held", what, { cause });
       },
     );
+    // Until the ledger has the notice, a check takes these events for removed ones.
+    if (notice !== undefined) await flush(log, signal);
   }
 }

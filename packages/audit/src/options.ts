@@ -72,8 +72,8 @@ export interface CommonOptions extends AuditSettings {
   /** Gets each failure of the relay, which then tries again. Default: a warning of the process. */
   readonly onError?: (error: unknown) => void;
   /**
-   * Hears of each guessed kind and undone decision, and of a history that may lack events.
-   * Default: a warning of the process.
+   * Hears of each guessed kind and undone decision, of a history that may lack events, and of a
+   * file that has values which it does not list. Default: a warning of the process.
    */
   readonly onWarning?: (text: string) => void;
 }

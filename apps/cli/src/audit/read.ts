@@ -139,7 +139,8 @@ export async function printHistory(io: Io, table: string, key: readonly string[]
     for await (const { text, hasContent } of audit.history(table, key)) {
       const event = showEvent(text);
       hasRow ||= event.what !== "truncate";
-      const head = `${event.at}  ${event.what}  ${hasContent ? `by ${actorText(event, nameText)}` : "(erased or expired)"}`;
+      const absence = event.lines.length > 0 ? "(erased or expired, apart from its new row)" : "(erased or expired)";
+      const head = `${event.at}  ${event.what}  ${hasContent ? `by ${actorText(event, nameText)}` : absence}`;
       const lines = [head, ...event.lines.map((line) => `  ${line}`)];
       // A value of the type json may have line ends between its tokens.
       const shown = flags.json === true ? [text.replace(/[\r\n]/g, " ")] : lines;
@@ -147,7 +148,11 @@ export async function printHistory(io: Io, table: string, key: readonly string[]
     }
     if (!hasRow) throw new CliError("the log has no event of this row. Check the key");
   }
-  await withAudit(io, flags, print, { onWarning: (text) => io.warnLine(visibleText(`sealane: ${text}.`)) });
+  await withAudit(io, flags, print, warningTo(io));
+}
+
+function warningTo(io: Io): { onWarning(text: string): void } {
+  return { onWarning: (text) => io.warnLine(visibleText(`sealane: ${text}.`)) };
 }
 
 interface ExportFlags extends AuditFlags {
@@ -175,11 +180,12 @@ export async function exportLog(io: Io, flags: ExportFlags, command: Command): P
   await requireFree({ out, force });
   const stamping = await openWitnessing(witnesses);
   const plain = firstTarget({ out, force }, stamping);
-  const alone = await withAudit(io, flags, async (audit) => {
+  const write = async (audit: Audit) => {
     await audit.baseline();
     await audit.flush();
     return writeVerifiedFile(plain, audit.export({ since, until, table, key, at, record }), { serviceCert });
-  });
+  };
+  const alone = await withAudit(io, flags, write, warningTo(io));
   const verdict = stamping === undefined ? alone : await witnessFile(io, plain, { out, force }, stamping);
   const { result, level } = verdict;
   const json = JSON.stringify({ ok: result === "proven", level, ...factsJson(verdict), out });

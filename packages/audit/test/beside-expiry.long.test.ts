@@ -1,0 +1,91 @@
+/** What an expiry means for the jobs that run beside it and after it. */
+import { expect, test } from "vitest";
+import { fileOf } from "./log.js";
+import { useServer } from "./server.js";
+
+const { newDatabase, checked, exported, restored, dumpOf } = useServer(true);
+const tables = { customers: { person: "id" }, orders: { person: "customer" } };
+
+async function newShop(options = {}) {
+  const shop = await newDatabase(`create table customers (id int primary key, name text);
+    create table orders (id int primary key, customer int references customers on delete set null, note text);
+    insert into customers select generate_series(1, 4), 'first'; insert into orders values (21, 1, 'a note')`);
+  const audit = await shop.open({ tables, ...options });
+  await checked(audit);
+  const expireAll = async () => audit.expire({ before: new Date((await exported(audit)).facts.until) });
+  /** This handle runs `work` after it has read the notices, and before it reads the first event. */
+  function interruptedBy(work) {
+    let done: Promise<unknown> | undefined;
+    async function query(sql, values) {
+      if (/as shared/.test(values?.[0])) done ??= work();
+      await done;
+      return shop.owner.query(sql, values);
+    }
+    return shop.open({ database: { query, idleCount: 0 } });
+  }
+  return { ...shop, audit, expireAll, interruptedBy };
+}
+
+test.concurrent("a check counts what is erased or expires meanwhile, but believes only the ledger", async () => {
+  const { audit, owner, expireAll, interruptedBy } = await newShop();
+  const checker = await interruptedBy(() => audit.erase("2", { kind: "customers" }).then(expireAll));
+  expect(await checker.check()).toMatchObject({ problems: 0, erased: 1, expired: 4 });
+
+  // The database takes the content of an event, and keeps the notice from the ledger.
+  await owner.query("insert into customers values (5, 'new')");
+  await audit.flush();
+  await owner.query(`create function stop() returns trigger language plpgsql as $$ begin raise 'stopped'; end $$;
+    create trigger stop before insert on sealane_audit.batches execute function stop()`);
+  await expect(audit.erase("5", { kind: "customers" })).rejects.toThrow("stopped");
+  expect((await audit.check()).findings).toMatchObject([{ problem: "removed" }]);
+});
+
+test.concurrent.for([{}, { table: "orders" }])(
+  "no file of %j calls an event missing that expires meanwhile",
+  async (scope) => {
+    const { expireAll, interruptedBy } = await newShop();
+    const exporter = await interruptedBy(expireAll);
+    await expect(fileOf(exporter, scope)).rejects.toMatchObject({ code: "overtaken" });
+    expect((await exported(exporter, scope)).facts.events).toMatchObject({ missing: 0 });
+  },
+);
+
+test.concurrent("a restore keeps the expired versions that are current again, and no erased one", async () => {
+  const { audit, app, name, expireAll } = await newShop();
+  await app.query("update customers set name = 'second'");
+  const dump = await dumpOf(name);
+  await app.query("update customers set name = 'third' where id = 2; delete from customers where id > 2");
+  await audit.erase("4", { kind: "customers" });
+  await expireAll();
+
+  const copy = await restored(dump);
+  const again = await copy.open({ tables, restored: {} });
+  await again.acknowledge(["gap"]);
+  const kept =
+    "select after from sealane_audit.events where table_name like '%customers' and after is not null order by 1";
+  expect((await copy.owner.query(kept)).rows).toEqual(["1", "2", "3"].map((id) => ({ after: [id, '"second"'] })));
+  await copy.owner.query("alter table customers alter name type text using upper(name)");
+  const { changes } = await exported(again, { table: "customers" });
+  expect(changes.filter(({ what }) => what === "found")).toHaveLength(3);
+  expect(await checked(again)).toMatchObject({ problems: 0 });
+});
+
+test.concurrent.for(["", "update orders set note = 'another'"])(
+  "erase names rows whose link has expired (%s)",
+  async (sql) => {
+    const warnings = [];
+    const { audit, app, expireAll } = await newShop({ onWarning: (text) => warnings.push(text) });
+    async function left() {
+      const reports = [];
+      await audit.erase("1", { kind: "customers", dryRun: true, onReport: (report) => reports.push(report) });
+      return reports[0].left;
+    }
+    await expireAll();
+    expect(await left()).toEqual([]);
+    await app.query(`update orders set customer = null; ${sql}`);
+    await expireAll();
+    expect(await left()).toMatchObject([{ table: "public.orders", why: "expired-link" }]);
+    await exported(audit, { table: "orders", key: 21 });
+    expect(warnings).toEqual([expect.stringContaining("values of an earlier version")]);
+  },
+);
