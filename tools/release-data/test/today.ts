@@ -4,9 +4,17 @@ import { command } from "../../../apps/cli/test/fake-io.js";
 import { Command, type Verdict } from "../src/programs.js";
 import { TODAY } from "./support.js";
 
-/** Only one call may run at a time, because it changes the working directory of the process. */
+/** The calls take turns, because each changes the working directory of the process. */
+let lastCall: Promise<unknown> = Promise.resolve();
+
 class CommandHere extends Command {
-  override async run(...args: readonly string[]): Promise<string> {
+  override run(...args: readonly string[]): Promise<string> {
+    const call = lastCall.then(() => this.#runAlone(args));
+    lastCall = call.catch(() => {}); // Its caller gets the error.
+    return call;
+  }
+
+  async #runAlone(args: readonly string[]): Promise<string> {
     const before = process.cwd();
     process.chdir(this.cwd);
     const { code, out, err } = await command(args).finally(() => process.chdir(before));
