@@ -30,7 +30,7 @@ export const SESSION = String.raw`
       commit;
       set transaction isolation level read committed;
     end if;
-    set local search_path = pg_catalog, sealane_audit, pg_temp;
+    set local search_path = sealane_audit, pg_temp;
     set local jit = off;
     set local audit.who = ''; -- The application may have named somebody for the whole session.
     a := array(select json_array_elements_text(given::json));

@@ -39,8 +39,8 @@ export const SMALL_ROWS = `
     select case
       when count(*) = 0 then hash_sql(secret, small_row_sql(s, side))
       when bool_and(own.type = any('{int2,int4,int8}'::regtype[])) then format(
-        $sql$case when %s then substr(sha256(concat(%s || '{', %s, '}')::bytea), 1, 12) end$sql$,
-        string_agg(own.ref || ' = ' || other.ref, ' and ' order by n), secret, string_agg(own.ref, $sql$, ',', $sql$ order by n))
+        $sql$case when %s then substr(sha256((%s || '{' || %s || '}')::bytea), 1, 12) end$sql$,
+        string_agg(own.ref || ' = ' || other.ref, ' and ' order by n), secret, string_agg(own.value, $sql$ || ',' || $sql$ order by n))
       else format(case when side = other_side then '%2$s' else 'case when %s then %s end' end,
         string_agg(format('%s = %s collate "C"', own.value, other.value), ' and ' order by n),
         hash_sql(secret, format('array[%s]', string_agg(own.value, ', ' order by n)))) end
