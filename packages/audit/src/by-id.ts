@@ -1,9 +1,10 @@
 /**
  * Reads events by their ids. The relay does so for each event, so the database does as little as it
- * can: it walks its index once for each span of ids, and prints once what events have in common.
+ * can: it walks its index once for each span of ids.
  */
 import type { Query } from "./database.js";
-import { COLUMNS, type Stored } from "./event.js";
+import type { Stored } from "./event.js";
+import { eventsIn, type Group, groupsSql, NO_EVENT, type Unnumbered } from "./event-groups.js";
 import { BATCH_EVENTS_MAX } from "./limits.js";
 import { spansOf } from "./log.js";
 import { isMigrated } from "./migrated.js";
@@ -13,26 +14,12 @@ import { BLOCK_IDS } from "./sql/packing.js";
 const READ_BYTES_MAX = 8_000_000;
 const SMALL_BYTES_MAX = READ_BYTES_MAX / BATCH_EVENTS_MAX;
 const BYTES = "coalesce(e.bytes, octet_length(e.event), 0)";
-/** These differ from one event to the next. */
-const OWN = ["id", "salt", "at", "tx", "from", "to", "who", "person", "formerPerson"] as const;
-const SHARED = Object.entries(COLUMNS).filter(([name]) => !OWN.some((own) => own === name));
 /** The order and the limit keep the planner to the index, whatever the statistics say. */
 const EVENTS = `unnest($1::bigint[], $2::bigint[]) as span (low, high),
   lateral (select * from events where id between low and high order by id limit ${BATCH_EVENTS_MAX}) as e`;
 const PACKED = `(select block, range_agg(int8range(low, high + 1)) as ids
     from unnest($1::bigint[], $2::bigint[]) as span (low, high), generate_series(low & -${BLOCK_IDS}, high, ${BLOCK_IDS}) as block
     group by block) as blocks, packed_in(block, ids) as e`;
-/** It is always null. Its type has no order, so the planner must group by hashing. */
-const UNSORTABLE = "case when e.id is null then e.tx::xid end";
-const groupsSql = (events: string): string => `select array[${SHARED.map(([, sql]) => `${sql}::text`)}] as shared,
-    ${OWN.map((name) => `array_agg(${COLUMNS[name]}::text) as "${name}"`)}, json_agg(e.before) as before, json_agg(e.after) as after
-  from ${events} where (${BYTES} > $3::int) is not true
-  group by ${UNSORTABLE}, ${SHARED.map(([, sql]) => /\be\.\w+/.exec(sql))}`;
-
-type Texts = readonly (string | null)[];
-type Group = Record<"shared" | (typeof OWN)[number], Texts> & Record<"before" | "after", readonly (Texts | null)[]>;
-/** The place of each event in its group, by its id. */
-type Places = Map<number | null, readonly [Group, number]>;
 
 /** A lost event has no id. */
 interface Wanted {
@@ -63,7 +50,10 @@ export async function* readById(query: Query, wanted: readonly Wanted[]): AsyncG
     // An expiry may move an event meanwhile, so the packs come last.
     const absent = part.filter((each) => !small.has(each.id) && !large.has(each.id));
     const packed = absent.length > 0 && (await isMigrated(query)) ? await read(query, absent, null, PACKED) : undefined;
-    yield part.map((each) => eventOf(each.number, small.get(each.id) ?? large.get(each.id) ?? packed?.get(each.id)));
+    yield part.map(({ number, id }) => ({
+      ...(small.get(id) ?? large.get(id) ?? packed?.get(id) ?? NO_EVENT),
+      number,
+    }));
     [start, bytes] = [index + 1, 0];
   }
 }
@@ -73,22 +63,14 @@ async function read(
   wanted: readonly Wanted[],
   bytesMax: number | null,
   events = EVENTS,
-): Promise<Places> {
-  const places: Places = new Map();
-  for (const group of await select<Group>(query, groupsSql(events), wanted, bytesMax))
-    for (const [index, id] of group.id.entries()) places.set(Number(id), [group, index]);
-  return places;
+): Promise<Map<number | null, Unnumbered>> {
+  const sql = groupsSql(`${events} where (${BYTES} > $3::int) is not true`);
+  const groups = await select<Group>(query, sql, wanted, bytesMax);
+  return new Map(groups.flatMap(eventsIn).map((event) => [Number(event.id), event]));
 }
 
 async function select<Row>(query: Query, sql: string, wanted: readonly Wanted[], ...values: unknown[]) {
   const spans = spansOf(wanted.flatMap(({ id }) => id ?? []).sort((a, b) => a - b));
   if (spans.length === 0) return [];
   return query<Row>(sql, `{${spans.map(([low]) => low)}}`, `{${spans.map(([, high]) => high)}}`, ...values);
-}
-
-function eventOf(number: number, [group, index = 0]: readonly [Group?, number?] = []): Stored {
-  const event: Record<string, unknown> = { number };
-  for (const name of [...OWN, "before", "after"] as const) event[name] = group?.[name][index] ?? null;
-  for (const [place, [name]] of SHARED.entries()) event[name] = group?.shared[place] ?? null;
-  return event as Stored; // It has each name of COLUMNS.
 }

@@ -4,6 +4,9 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, test } from "vitest";
+import { readById } from "../src/by-id.js";
+import { queryAlone } from "../src/database.js";
+import { COLUMNS } from "../src/event.js";
 import { attachSql } from "../src/index.js";
 import { POSTGRES } from "./processes.js";
 import { useServer } from "./server.js";
@@ -108,6 +111,20 @@ test("no two events have the same salt, even with the same id on another connect
     for (const { salt } of rows) salts.add(salt.toString("hex"));
   }
   expect([...salts].map(({ length }) => length)).toEqual(Array(40).fill(32));
+});
+
+test("the relay reads each column as PostgreSQL prints it", async () => {
+  const { owner, open } = await newDatabase(USERS);
+  await open(WATCHED);
+  await owner.query(`insert into sealane_audit.events (at, tx, salt, from_tag, to_tag) select * from
+    unnest('{2027-12-31 23:59:59.9999+02, 1999-12-31 23:59:59.0001Z, 1970-01-01Z, infinity, null}'::timestamptz[]) as at,
+    unnest('{9007199254740993, null}'::xid8[]) as tx, unnest('{a, bc, null}'::bytea[]) as salt,
+    unnest('{a, b, cd, "", null}'::bytea[]) as one, unnest('{a, b, cd, "", null}'::bytea[]) as other`);
+  const query = queryAlone(owner, 60_000);
+  const columns = Object.entries(COLUMNS).map(([name, sql]) => `${sql}::text as "${name}"`);
+  const printed = await query(`select id as number, before, after, ${columns} from events as e order by 1`);
+  const wanted = printed.map(({ number }) => ({ number, id: number }));
+  expect((await readById(query, wanted).next()).value).toEqual(printed);
 });
 
 test("a table is found by Prisma's name, or the message shows how to write it", async () => {
