@@ -12,7 +12,7 @@ import { useServer } from "./server.js";
 setMaxListeners(30);
 
 describe.concurrent("the key of a row", () => {
-  const { server, newDatabase } = useServer(true);
+  const { server, newDatabase, exported } = useServer(true);
 
   /** Returns the verdicts, after it has compared them with those of Python. */
   async function judged(cases: readonly { html: string; asked?: object }[]) {
@@ -31,13 +31,8 @@ describe.concurrent("the key of a row", () => {
     return verdicts;
   }
 
-  async function sent(audit): Promise<Date> {
-    await audit.baseline();
-    await audit.flush();
-    const time = Date.now() + 1;
-    while (Date.now() <= time + 1) await new Promise(setImmediate);
-    return new Date(time);
-  }
+  /** Returns a time of the ledger after all events so far, and before all later ones. */
+  const sent = async (audit): Promise<Date> => new Date((await exported(audit)).facts.until);
 
   const filesOf = (audit, questions) =>
     Promise.all(questions.map(async (question) => ({ html: await fileOf(audit, question) })));
