@@ -147,7 +147,8 @@ async function removalsIn(log: OpenLog, decisions: Decisions): Promise<Undone[]>
   for (const { what, number, events } of removals.all) {
     if ((what !== "erase" && what !== "expire") || decisions.naming("restore", number) === undefined) continue;
     const [first, last] = [events[0]?.[0] ?? 0, events.at(-1)?.[1] ?? 0];
-    const { kept } = removals.facts.get(number) ?? {};
+    // An expired version may be current again, and then keeps its row until a later expiry.
+    const kept = what === "expire" ? events : removals.facts.get(number)?.kept;
     const spans = (json: string) =>
       `(select range_agg(int8range((span->>0)::bigint, (span->>1)::bigint, '[]')) from json_array_elements(${json}::json) as span)`;
     const back = await query(

@@ -65,8 +65,10 @@ test.concurrent("a restore keeps the expired versions that are current again, an
     "select after from sealane_audit.events where table_name like '%customers' and after is not null order by 1";
   expect((await copy.owner.query(kept)).rows).toEqual(["1", "2", "3"].map((id) => ({ after: [id, '"second"'] })));
   await copy.owner.query("alter table customers alter name type text using upper(name)");
-  const { changes } = await exported(again, { table: "customers" });
+  const { changes, facts } = await exported(again, { table: "customers" });
   expect(changes.filter(({ what }) => what === "found")).toHaveLength(3);
+  await again.expire({ before: new Date(facts.until) });
+  expect((await copy.owner.query(kept)).rows).toEqual(["1", "2", "3"].map((id) => ({ after: [id, '"SECOND"'] })));
   expect(await checked(again)).toMatchObject({ problems: 0 });
 });
 
