@@ -22,7 +22,7 @@ export function eventsPerVacuum(numbered: number): number {
   return Math.max(VACUUM_EVENTS_MIN, Math.ceil(numbered / VACUUMS_MAX));
 }
 
-/** Packs the events without content up to the number `last`, whoever has taken their content. */
+/** Packs the erased and expired events up to the number `last`, unless they still have a row. */
 export async function pack(log: OpenLog, last: number): Promise<void> {
   // An event of a long transaction has a lower id than those before it.
   const sql = `select coalesce(max(id), 0) as top from numbered($1::bigint - ${BATCH_EVENTS_MAX}, $1::bigint)`;
