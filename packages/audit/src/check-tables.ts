@@ -26,16 +26,18 @@ interface Comparison {
   readonly total: number;
   readonly listed: readonly Difference[] | null;
   readonly began: string;
+  readonly uncompared?: number | null;
 }
 
 /**
  * @param last - A table that it lacks is compared whole.
  * @param budget - Each other one takes steps of this total size.
- * @returns The next `last`, and the names of the tables that it has compared only in part.
+ * @returns The next `last`, the tables that it has compared only in part, and their erased rows.
  */
 export async function checkTables(log: OpenLog, findings: Findings, last: Bookmark["tables"], budget: number) {
   const tables: Record<string, number> = {};
   const inPart: string[] = [];
+  const uncompared: { table: string; rows: number }[] = [];
   const call = (await isMigrated(log.query)) ? IN_STEPS : OF_VERSION_2;
   for (const { id, table, state, isUnerasable } of await tablesOf(log.query)) {
     if (isUnerasable) findings.add({ problem: "unerasable", table });
@@ -48,9 +50,11 @@ export async function checkTables(log: OpenLog, findings: Findings, last: Bookma
     if (checkedAt !== undefined && slice?.total === 0) {
       tables[id] = slice.isDone ? Math.max(checkedAt, Date.parse(slice.began)) : checkedAt;
       if (!slice.isWhole) inPart.push(table);
+      uncompared.push({ table, rows: slice.uncompared });
       continue;
     }
     const whole = state === "baseline" ? undefined : await compared(log, call, id, randomUUID());
+    uncompared.push({ table, rows: whole?.uncompared ?? 0 });
     if (whole === undefined) findings.add({ problem: "unread", table });
     else if (whole.total === 0) tables[id] = Date.parse(whole.began);
     else
@@ -62,23 +66,25 @@ export async function checkTables(log: OpenLog, findings: Findings, last: Bookma
         findings.add({ problem: "differs", table, key, how }, { tableId: id, times });
       }
   }
-  return { tables, inPart };
+  return { tables, inPart, uncompared: uncompared.filter(({ rows }) => rows > 0) };
 }
 
 /** Undefined if the table cannot be read. */
 async function compared(log: OpenLog, call: string, id: number, purpose: string, budget = Number.POSITIVE_INFINITY) {
   const [{ now = "" } = {}] = await log.query<{ now: string }>("select now()");
   let listed: Difference[] = [];
-  let [spent, lastBegan] = [0, ""];
+  let [spent, uncompared, lastBegan] = [0, 0, ""];
   for await (const step of patiently(log, PATIENCE_MS, stepsOf<Comparison>(log, call, id, purpose))) {
     const { total, began } = step;
     // After a migration that rewrites the table, the comparison begins anew.
-    listed = [...(began === lastBegan ? listed : []), ...(step.listed ?? [])].slice(0, FINDINGS_MAX);
+    if (began !== lastBegan) [listed, uncompared] = [[], 0];
+    uncompared += step.uncompared ?? 0;
+    listed = [...listed, ...(step.listed ?? [])].slice(0, FINDINGS_MAX);
     lastBegan = began;
     spent += step.size;
     const isDone = step.outcome === "done";
     if (isDone || spent >= budget)
-      return { total, listed, began, isDone, isWhole: isDone && Date.parse(began) >= Date.parse(now) };
+      return { total, listed, uncompared, began, isDone, isWhole: isDone && Date.parse(began) >= Date.parse(now) };
   }
   return undefined;
 }

@@ -35,9 +35,11 @@ export interface Report {
   readonly problems: number;
   /** The first 1,000 of each problem. */
   readonly findings: readonly Finding[];
+  /** These rows were erased in the log. It has found them, but could not compare their values. */
+  readonly uncompared?: readonly { readonly table: string; readonly rows: number }[];
   /**
    * It is there if the check has continued from the last one, and has left a part out. `erased`,
-   * `expired`, `lost` and `acknowledged` then count only among what it has read.
+   * `expired`, `lost`, `acknowledged` and `uncompared` then count only among what it has read.
    */
   readonly partial?: {
     /** How many events it has read, and how many of those were new. */
@@ -83,7 +85,7 @@ export async function check(log: OpenLog, scope: Scope, sliceEventsMin = SLICE_E
   for (const { what, number, advice } of await undoneIn(query, notices))
     findings.add({ problem: what === "hold" || what === "release" ? "hold" : "undone", number, advice }, { number });
   await addGaps(log, notices, progress.end.number, findings);
-  const { tables, inPart } = await checkTables(log, findings, last?.tables ?? {}, slice);
+  const { tables, inPart, uncompared } = await checkTables(log, findings, last?.tables ?? {}, slice);
   const { oldest } = await backlogOf(query);
   if (oldest !== undefined && until.getTime() - Date.parse(oldest) > scope.lateMs)
     findings.add({ problem: "waiting", since: oldest });
@@ -97,8 +99,9 @@ export async function check(log: OpenLog, scope: Scope, sliceEventsMin = SLICE_E
   const total = last ? progress.end.number : read;
   const restCheckedSince = new Date(Math.min(progress.checkedAt, ...Object.values(tables))).toISOString();
   const partial = last && { events: read, newEvents: total - old, tables: inPart, restCheckedSince };
+  const limits = { ...(uncompared.length > 0 && { uncompared }), ...(partial && { partial }) };
   return {
-    report: { events: total, erased, ...others, problems, findings: findings.listed, ...(partial && { partial }) },
+    report: { events: total, erased, ...others, problems, findings: findings.listed, ...limits },
     open: findings.open,
   };
 }

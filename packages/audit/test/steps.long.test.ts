@@ -20,6 +20,22 @@ describe.concurrent("a comparison", () => {
     return { ...database, audit };
   }
 
+  test.each(["default", 12])("counts the erased rows that it cannot compare, in steps of the size %s", async (step) => {
+    const { name, owner, app, open } = await newDatabase(`
+      create table orders (id int primary key, buyer int, pad char(700) default ''); create table notes (buyer int);
+      insert into orders select n, n % 4 from generate_series(1, 60) as n; insert into notes values (1)`);
+    await owner.query(`alter database ${name} set sealane_audit.step = ${step}`);
+    const own = { person: "buyer", kind: "buyer" };
+    const audit = await open({ tables: { orders: own, notes: own } });
+    expect(await checked(audit)).not.toHaveProperty("uncompared");
+    await audit.erase("1");
+    await app.query("update orders set buyer = 2 where id = 1");
+    // No comparison may bring the erased values back.
+    await owner.query("alter table orders alter pad type text using 'new'");
+    expect(await checked(audit)).toMatchObject({ ...CLEAN, uncompared: [{ table: "public.orders", rows: 14 }] });
+    expect(await one(owner, "select count(*) from sealane_audit.events where what = 'found'")).toBe("46");
+  });
+
   test.each([
     ["a key", "(id int primary key deferrable, cents int, pad char(700) default '')", 0],
     ["no key", "(id int, cents int, pad char(700) default '')", 0],

@@ -84,14 +84,17 @@ export async function printCheck(
     );
 }
 
-export function checkLines({ events, problems, findings, partial, ...others }: Report, since?: Date): string[] {
+export function checkLines(report: Report, since?: Date): string[] {
+  const { events, problems, findings, partial, uncompared = [], ...others } = report;
+  const isPart = partial !== undefined || uncompared.length > 0;
+  const headline = `${counted(problems, "problem")}${isPart ? " in the part that was checked" : ""}`;
   const counts = Object.entries(others).flatMap(([what, count]) => (count > 0 ? [`${count} ${what}`] : []));
   const all = `${counted(events, "event")} in the ledger${since ? ` since ${since.toISOString()}` : ""}`;
   const summary =
     partial === undefined
-      ? [[counted(problems, "problem"), all, ...counts].join(", ")]
+      ? [[headline, all, ...counts].join(", ")]
       : [
-          `${counted(problems, "problem")} in the part that was checked`,
+          headline,
           `checked now: ${[`${partial.events} of ${all}`, `${partial.newEvents} new`, ...counts].join(", ")}`,
           ...(partial.tables.length > 0 ? [`not compared whole: ${partial.tables.join(", ")}`] : []),
           `The database says that the rest was checked at ${partial.restCheckedSince} or later. --full checks everything.`,
@@ -100,6 +103,9 @@ export function checkLines({ events, problems, findings, partial, ...others }: R
     ...findings.map((finding) => `${finding.problem}: ${findingText(finding)}`),
     ...(problems > findings.length ? [`and ${problems - findings.length} more`] : []),
     ...summary,
+    ...uncompared.map(
+      ({ table, rows }) => `not compared: ${counted(rows, "row")} of ${table}, whose values are erased in the log`,
+    ),
   ].map(visibleText);
 }
 

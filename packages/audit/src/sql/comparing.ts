@@ -34,6 +34,9 @@ export const COMPARING_RIGHTS = adoptSql({
 /** A cast turns the JSON of these types back into the value, and runs no code of a user. */
 const KEY_TYPES = "bool,int2,int4,int8,numeric,text,varchar,bpchar,uuid,bytea,date,time,timestamp,timestamptz,inet";
 
+/** It stands inside a literal. */
+const DIFFERS = "how <> ''uncompared''";
+
 export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
 
   create function sealane_audit.rows_sql(s jsonb, source text) returns text language sql stable as $$
@@ -60,16 +63,17 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
       when length(a) > 1000 then digest_of(a) = b when length(b) > 1000 then digest_of(b) = a end is not true);
   end $$;
 
-  -- The content of an erased row is unknown, so only its presence counts.
+  -- The values of an erased row are unknown. Without a key, its tag still covers them.
   create function sealane_audit.unequal_sql(s jsonb, logged text, actual text) returns text language sql stable as $$
     select format($sql$
       select tag, coalesce(actual.n, 0) - coalesce(logged.n, 0) as copies, coalesce(logged.rank, 0) as rank,
         case when logged.n > 0 then was end as was, vals, array[person, case when logged.n > 0 then was_of end] as named,
-        case when actual.n is null then 'removed' when coalesce(logged.n, 0) < actual.n then 'added' else 'changed' end as how
+        case when actual.n is null then 'removed' when coalesce(logged.n, 0) < actual.n then 'added'
+          when is_erased and logged.n = actual.n then 'uncompared' else 'changed' end as how
       from (select tag, n, rank, state.* from (%s) as l %s) as logged full join (%s) as actual using (tag)
       where may_go_on() and (coalesce(actual.n, 0) <> coalesce(logged.n, 0)
-        or (actual.n > 0 and is_erased is not true and was is distinct from vals and is_other_row(was, vals))) $sql$,
-      logged, state_sql(s), actual)
+        or (actual.n > 0 and case when is_erased then %L else was is distinct from vals and is_other_row(was, vals) end)) $sql$,
+      logged, state_sql(s), actual, key_in(s) <> '{}')
   $$;
   create function sealane_audit.counted_sql(own text) returns text language sql immutable as $$
     select format('select distinct on (tag) tag, vals, person, count(*) over (partition by tag) as n from (%s) as own order by tag', own)
@@ -81,19 +85,21 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
       counted_sql(rows_sql(t.settings, table_sql(t.settings))))
   $$;
 
-  -- Each of these two ends a "with" that has the differences as "d". It selects their count, and a list.
+  -- Each of these two ends a "with" that has the differences as "d". It selects their count,
+  -- a list, and the count of the rows whose values it could not compare.
   create function sealane_audit.listing_sql(s jsonb, most int) returns text language sql stable as $$
-    select format('select (select count(*) from d), (select jsonb_agg(one) from (
+    select format('select (select count(*) from d where ${DIFFERS}), (select jsonb_agg(one) from (
         select how, %2$L as layout, array(select case when %1$L::int[] = ''{}'' then left(one, 200) when n = any(%1$L::int[]) then one end
-          from unnest(coalesce(vals, was)) with ordinality as v (one, n)) as vals from d where may_go_on() limit %3$s) as one)',
+          from unnest(coalesce(vals, was)) with ordinality as v (one, n)) as vals from d where ${DIFFERS} and may_go_on() limit %3$s) as one),
+        (select count(*) from d where not ${DIFFERS})',
       key_in(s), layout_of(s), most)
   $$;
   create function sealane_audit.adding_sql(t tables) returns text language sql stable as $$
     select format(', added as (
         insert into events (table_id, table_name, layout, kind, what, who, login, role, to_tag, copies, rank, before, after, persons, is_erasable, bytes)
         select %s, %L, %L, %L, %L, %L, %L, %L, tag, copies, rank, was, vals, nullif(named, array[null, null]), named <> array[null, null],
-          coalesce(pg_column_size(was), 0) + coalesce(pg_column_size(vals), 0) from d where may_go_on() returning 1
-      ) select count(*), null::jsonb from added',
+          coalesce(pg_column_size(was), 0) + coalesce(pg_column_size(vals), 0) from d where ${DIFFERS} and may_go_on() returning 1
+      ) select count(*), null::jsonb, null::bigint from added',
       t.id, t.settings->>'table', layout_of(t.settings), t.settings->>'kind', case t.settled when 0 then 'baseline' else 'found' end,
       who, login, role) from author_of(t)
   $$;
@@ -105,7 +111,7 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
       execute format('insert into tallies as own (playback, tag, seen, part, address, is_changed)
           select * from (
             select distinct on (r.tag) $1, r.tag, count(*) over (partition by r.tag), r.part, r.address, is_changed from (
-              select r.tag, r.part, r.address, is_erased is not true and was is distinct from vals as is_changed
+              select r.tag, r.part, r.address, was is distinct from vals as is_changed
               from (%s) as r left join lateral (select id, true as is_open from tallies where playback = $1 and tag = r.tag limit 1) as l on true %s
               where $2 or is_open offset 0
             ) as r order by r.tag offset 0
@@ -128,8 +134,9 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
   $$;
 
   -- Judges the tallies up to "last_tag". One statement reads their rows and the unread events.
-  create function sealane_audit.judge(t tables, p playbacks, last_tag bytea, is_at_once boolean, ending text, out total bigint, out listed jsonb)
-  language plpgsql as $$
+  create function sealane_audit.judge(
+    t tables, p playbacks, last_tag bytea, is_at_once boolean, ending text, out total bigint, out listed jsonb, out uncompared bigint
+  ) language plpgsql as $$
   declare
     s jsonb := t.settings; lookup text := lookup_sql(s); suspects tallies[]; actual text;
   begin
@@ -160,13 +167,13 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
             select * from (%s) as late where (tag in (select tag from unnest($1))) is true',
           moves_sql('select * from played_by_id($2, null) where case when may_go_on() then table_id = $3 end'))),
         tag_sql(s, 'key'), unequal_sql(s, 'select * from known where is_decided', actual), ending)
-      into total, listed using suspects, p.unread, t.id, is_at_once, lookup is not null;
+      into total, listed, uncompared using suspects, p.unread, t.id, is_at_once, lookup is not null;
   end $$;
 
   -- One step of a comparison. Its outcome is "more", "again" before another pass, "done", or what
-  -- hold_still says. "total" counts the differences since "began".
+  -- hold_still says. "total" counts the differences since "began", and "uncompared" only this step.
   create function sealane_audit.compare_on(
-    t tables, wanted text, ending text, out outcome text, out total bigint, out listed jsonb, out began timestamptz
+    t tables, wanted text, ending text, out outcome text, out total bigint, out listed jsonb, out began timestamptz, out uncompared bigint
   ) language plpgsql as $$
   declare
     rel oid := relation_of(t); p playbacks; next record; last_tag bytea;
@@ -180,7 +187,7 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
       if outcome is not null then return; end if;
       if is_foreign or (select coalesce(sum(pages_of(part)), 0) from parts_of(rel)) <= step_pages() then
         began := clock_timestamp();
-        execute format('with d as (%s) %s', differences_sql(t), ending) into total, listed;
+        execute format('with d as (%s) %s', differences_sql(t), ending) into total, listed, uncompared;
         outcome := 'done';
       else
         p := begin_playback(t.id, wanted, t.floor, its_basis);
@@ -209,7 +216,7 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
       p.phase := 'judge';
       last_tag := step_end(p);
       if last_tag is not null then
-        select * into total, listed from judge(t, p, last_tag, (p.pass % 3 = 0 and step_tags() = ${STEP_MAX})
+        select * into total, listed, uncompared from judge(t, p, last_tag, (p.pass % 3 = 0 and step_tags() = ${STEP_MAX})
           or (select coalesce(sum(pages_of(part)), 0) from parts_of(rel)) <= step_pages(), ending);
         p.found := p.found + total;
         p.has_rest := p.has_rest or exists (select from tallies where playback = p.id and tag > p.tag and tag <= last_tag);
@@ -227,7 +234,7 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
 
   -- One step of a check.
   create function sealane_audit.differences_step(
-    which int, wanted text, most int, out outcome text, out total bigint, out listed jsonb, out began timestamptz
+    which int, wanted text, most int, out outcome text, out total bigint, out listed jsonb, out began timestamptz, out uncompared bigint
   ) language plpgsql ${STEPWISE} as $$
   declare
     t tables;
@@ -237,9 +244,9 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
     select * into t from tables where id = which;
     if t.ended is not null then outcome := 'unreadable'; return; end if;
     if t.settled < t.revision and not t.has_gap then outcome := 'unsettled'; return; end if;
-    select * into outcome, total, listed, began from compare_on(t, wanted, listing_sql(t.settings, most));
+    select * into outcome, total, listed, began, uncompared from compare_on(t, wanted, listing_sql(t.settings, most));
     if outcome = 'done' then update playbacks set purpose = null, tag = '' where table_id = which and purpose = 'round'; end if;
-  exception when lock_not_available then outcome := 'busy'; total := null; listed := null; began := null;
+  exception when lock_not_available then outcome := 'busy'; total := null; listed := null; began := null; uncompared := null;
   end $$;
 
   -- Only the running programs of release 0.4.0 call this.
@@ -272,7 +279,8 @@ export const COMPARING = `${[STEPPING, PLAYING, CAUSES, CHECKING].join("\n")}
       part := (select p.part from parts_of(relation_of(t)) as p where p.part = t.parts[1]);
       is_last := t.page >= pages_of(part);
       if not is_last then
-        execute format('with d as (select tag, 1 as copies, 0 as rank, null::text[] as was, vals, array[person, null] as named from (%s) as r) %s',
+        execute format('with d as (select tag, 1 as copies, 0 as rank, null::text[] as was, vals, array[person, null] as named,
+            ''added'' as how from (%s) as r) %s',
           rows_sql(t.settings, format('%s and age(r.xmin) >= age(%L::xid)', pages_sql(part, t.page), t.since_xid)), adding_sql(t));
       end if;
       perform from tables where id = which for update nowait;
