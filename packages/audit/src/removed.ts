@@ -1,5 +1,5 @@
 /** What a restore needs to know of all erasures and expiries: three bits for each event. */
-import { Notices, type Span } from "@sealane/receipt/audit";
+import type { Span } from "@sealane/receipt/audit";
 import { fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
 import { NumberSet } from "./number-set.js";
 import { Decisions } from "./undone.js";
@@ -24,17 +24,18 @@ export class DecisionsAndRemoved extends Decisions {
   }
 
   override add(value: Uint8Array | undefined, arrived: number): void {
-    const batch = new Notices();
+    const batch = new Decisions();
     batch.add(value, arrived);
     for (const { what, number, events, kept } of batch.all) {
       this.recorded = Math.max(this.recorded, number);
       if (!isRemoval(what)) continue;
+      const isErasure = batch.isErasure({ what, number });
       const withRow = new Set(this.#numbersIn(kept));
       for (const each of this.#numbersIn(events)) {
         this.removed.add(each);
         if (withRow.has(each)) continue;
         this.rowless.add(each);
-        if (what === "erase") this.erased.add(each);
+        if (isErasure) this.erased.add(each);
       }
     }
     if (batch.all.every(({ what }) => isRemoval(what))) return;

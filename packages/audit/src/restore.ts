@@ -23,7 +23,10 @@ import { currentVersions } from "./versions.js";
 export interface Restored {
   /** Events of the ledger that this database lacks. */
   readonly lost: number;
-  /** Events that were erased or had expired, and that the restore had brought back. */
+  /**
+   * Events that were erased or had expired, and that the restore had brought back. A dry run gives
+   * an upper bound, because it also counts the expired versions that are current again.
+   */
   readonly erasedAgain: number;
   readonly erasedAgainIn?: readonly TableCount[];
   /** Decisions that the log cannot repeat. `erase` and `expire` refuse until somebody does. */

@@ -43,6 +43,11 @@ export class Decisions extends Notices {
     const all: unknown[] = JSON.parse(fromUtf8(value ?? new Uint8Array())); // `Notices` has found a list.
     for (const facts of all.map(fieldsOf)) if (typeof facts.number === "number") this.facts.set(facts.number, facts);
   }
+
+  /** An event without a recorded person is erased with the notice of an expiry. */
+  isErasure({ what, number }: { readonly what: string; readonly number: number }): boolean {
+    return what === "erase" || this.facts.get(number)?.isErasure === true;
+  }
 }
 
 async function readDecisions(log: OpenLog, until: Date): Promise<Decisions> {
@@ -148,7 +153,7 @@ async function removalsIn(log: OpenLog, decisions: Decisions): Promise<Undone[]>
     if ((what !== "erase" && what !== "expire") || decisions.naming("restore", number) === undefined) continue;
     const [first, last] = [events[0]?.[0] ?? 0, events.at(-1)?.[1] ?? 0];
     // An expired version may be current again, and then keeps its row until a later expiry.
-    const kept = what === "expire" ? events : removals.facts.get(number)?.kept;
+    const kept = removals.isErasure({ what, number }) ? removals.facts.get(number)?.kept : events;
     const spans = (json: string) =>
       `(select range_agg(int8range((span->>0)::bigint, (span->>1)::bigint, '[]')) from json_array_elements(${json}::json) as span)`;
     const back = await query(

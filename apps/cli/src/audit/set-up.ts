@@ -43,7 +43,7 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
       onWarning,
     });
     const json = JSON.stringify({ dryRun: true, restored: trial });
-    return void (await io.printLine(flags.json === true ? json : restoreLines(trial, "would be").join("\n")));
+    return void (await io.printLine(flags.json === true ? json : restoreLines(trial, true).join("\n")));
   }
   // Without a log, or in a restored copy, the next step says what is to say.
   const before = await withAudit(io, flags, (audit) => audit.status()).catch(() => undefined);
@@ -55,7 +55,7 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
     });
     await audit.flush();
     const [status, restore] = [await audit.status(), audit.restored];
-    const lines = [...statusLines(status), ...restoreLines(restore, "are")];
+    const lines = [...statusLines(status), ...restoreLines(restore, false)];
     await io.printLine(flags.json === true ? JSON.stringify({ ...status, restored: restore }) : lines.join("\n"));
     // The lines above have each undone decision.
     const others = warnings.filter((text) => !restore?.undone?.some(({ advice }) => text.endsWith(advice)));
@@ -70,11 +70,13 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
   await withAudit(io, flags, work, { ...settings, install: true, restored, onWarning });
 }
 
-function restoreLines(restore: Restored | undefined, are: string): string[] {
+function restoreLines(restore: Restored | undefined, isTrial: boolean): string[] {
   if (restore === undefined) return [];
   const { lost, erasedAgain, erasedAgainIn = [], undone = [] } = restore;
+  const are = isTrial ? "would be" : "are";
+  const again = isTrial && erasedAgain > 0 ? `up to ${erasedAgain}` : erasedAgain;
   return [
-    `restore:  ${lost} events ${are} lost, and ${erasedAgain} ${are} erased or expired again`,
+    `restore:  ${lost} events ${are} lost, and ${again} ${are} erased or expired again`,
     ...countLines(erasedAgainIn),
     ...(erasedAgain > 0 ? ["  The tables may have those persons' rows again. Delete them, and erase once more."] : []),
     ...undone.map(({ advice }) => visibleText(`undone:   ${advice}.`)),
