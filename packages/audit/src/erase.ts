@@ -70,7 +70,7 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   for (const match of matches) {
     const verdict = verdictOn(match, judge);
     if (verdict?.why === "erase") chosen.set(match, verdict.claim);
-    else if (verdict !== undefined) left.add(verdict.why, match.tableId, verdict.detail);
+    else if (verdict !== undefined) left.add(verdict.why, match.tableId, verdict.detail, match.times);
   }
   const leads = await nameDoubts(log, kinds, { person, target, chosen, unreadable, last }, options, left);
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
