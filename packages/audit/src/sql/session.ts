@@ -1,5 +1,5 @@
 /** Functions that keep the log out of the application's way. */
-import { OWN_PATH, SHORT_WAITS } from "./settings.js";
+import { OWN_PATH, SCHEMAS, SHORT_WAITS } from "./settings.js";
 
 export const LOCK_BRIEFLY = `
   -- Between two tries, the writers that have queued behind this one run.
@@ -30,7 +30,7 @@ export const SESSION = String.raw`
       commit;
       set transaction isolation level read committed;
     end if;
-    set local search_path = sealane_audit, pg_temp;
+    set local search_path = ${SCHEMAS};
     set local jit = off;
     set local audit.who = ''; -- The application may have named somebody for the whole session.
     a := array(select json_array_elements_text(given::json));

@@ -1,7 +1,8 @@
 /** The settings under which the functions of the log run, whatever their caller has chosen. */
 
 /** PostgreSQL searches `pg_catalog` first if the path does not name it, and that costs less. */
-export const PATH = "set search_path = sealane_audit, pg_temp";
+export const SCHEMAS = "sealane_audit, pg_temp";
+export const PATH = `set search_path = ${SCHEMAS}`;
 
 /** Functions without this clause are helpers, and have the path of their caller. */
 export const OWN_PATH = `${PATH} set quote_all_identifiers = off`;
