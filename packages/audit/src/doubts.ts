@@ -2,7 +2,7 @@
 import { type Changed, nameChangedKeys, nameNewKeys } from "./changed-keys.js";
 import type { Choice } from "./choose.js";
 import { type Claim, ownersIn } from "./claims.js";
-import { nameCutLinks } from "./cut-links.js";
+import { tablesWithCutLinks } from "./cut-links.js";
 import { nameIndirect, readUnjudged } from "./indirect.js";
 import type { Kind, Kinds } from "./kinds.js";
 import type { Leftovers } from "./left.js";
@@ -42,7 +42,6 @@ export async function nameDoubts(
   const underOtherValues = await nameOtherValues(log, kinds, findings, answers, left);
   const earlier = await nameEarlierEvents(log, kinds, findings, left);
   const ownerless = await decideOwnerless(log, kinds, findings, answers, left);
-  if (findings.target !== undefined) await nameCutLinks(log.slowQuery, kinds, findings.target, left);
   const leads = [...underOtherValues, ...earlier, ...(await nameOtherTables(log, kinds, findings, answers, left))];
   // An event without a claim is found only through the other events of its row.
   return leads.some(({ claims }) => claims.length === 0) ? [...leads, ...ownerless] : leads;
@@ -125,13 +124,15 @@ async function nameOtherTables(
   log: OpenLog,
   kinds: Kinds,
   { person, target, chosen, unreadable, last }: Findings,
-  { kind }: Answers,
+  { kind, withoutPerson }: Answers,
   left: Leftovers,
 ): Promise<Match[]> {
   const { query, slowQuery } = log;
   const widened = [...unreadable].flatMap(([id, { isLinked }]) => (isLinked && id !== null ? id : []));
   // Once the person's own events are gone, nothing shows the kind that a repeated call means.
   const meant = target ? [target] : kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
+  for (const id of await tablesWithCutLinks(slowQuery, kinds, meant))
+    left.add(withoutPerson === "keep" ? "kept" : "expired-link", id, undefined, 0);
   const unjudged = await readUnjudged(slowQuery, kinds, meant);
   const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
   const all = await readReferences(log, kinds);

@@ -22,14 +22,14 @@ const REASONS = {
     false,
     "such persons can refer to this table, but no event refers to these changed or deleted rows. If you know one as this person's, erase its key",
   ],
-  "expired-link": [
-    false,
-    "the log has rows of this table without a person, and the events that said whose they once were may have expired. Only an expiry after their deletion removes them",
-  ],
   kept: [false, "their kind or their person is not known, and you chose to keep such events"],
   ownerless: [
     true,
     "their rows had no person directly before or after they were this person's. Say whether to erase or keep events without a person",
+  ],
+  "expired-link": [
+    true,
+    "the log has rows of this table without a person, and the events that said whose they once were may have expired. Only an expiry after their deletion removes them",
   ],
   "unknown-kind": [
     true,
@@ -72,6 +72,7 @@ export const KEEPABLE = [
   "other-value",
   "new-key",
   "referred",
+  "expired-link",
 ] as const satisfies readonly Left["why"][];
 
 export interface Left extends TableCount {

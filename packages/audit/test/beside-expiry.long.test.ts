@@ -72,21 +72,38 @@ test.concurrent("a restore keeps the expired versions that are current again, an
   expect(await checked(again)).toMatchObject({ problems: 0 });
 });
 
+test.concurrent("a restore erases a current row again, although its event has recorded no person", async () => {
+  const { audit, app, name, open } = await newShop({ tables: { ...tables, customers: {} } });
+  await open({ tables });
+  await checked(audit);
+  const dump = await dumpOf(name);
+  await app.query("delete from customers where id = 4");
+  expect(await audit.erase("4", { kind: "customers" })).toBe(2);
+  const copy = await restored(dump);
+  await copy.open({ tables, restored: {} });
+  expect((await copy.owner.query("select from sealane_audit.events where after[1] = '4'")).rows).toEqual([]);
+});
+
 test.concurrent.for(["", "update orders set note = 'another'"])(
-  "erase names rows whose link has expired (%s)",
+  "erase is not complete beside rows whose link has expired (%s)",
   async (sql) => {
     const warnings = [];
     const { audit, app, expireAll } = await newShop({ onWarning: (text) => warnings.push(text) });
-    async function left() {
+    async function left(answer = {}) {
       const reports = [];
-      await audit.erase("1", { kind: "customers", dryRun: true, onReport: (report) => reports.push(report) });
+      await audit.erase("1", { ...answer, dryRun: true, onReport: (report) => reports.push(report) });
       return reports[0].left;
     }
+    await app.query("insert into orders values (22, null, 'of a guest')");
     await expireAll();
     expect(await left()).toEqual([]);
     await app.query(`update orders set customer = null; ${sql}`);
     await expireAll();
-    expect(await left()).toMatchObject([{ table: "public.orders", why: "expired-link" }]);
+    for (const answer of [{ keep: ["expired-link"] }, { withoutPerson: "keep" }])
+      expect(await left(answer)).toMatchObject([{ table: "public.orders", why: "kept" }]);
+    // The second call finds no event of the person, and must not succeed either.
+    for (const answer of [{ withoutPerson: "erase" }, {}])
+      await expect(audit.erase("1", answer)).rejects.toThrow(/public.orders: .* may have expired/);
     await exported(audit, { table: "orders", key: 21 });
     expect(warnings).toEqual([expect.stringContaining("values of an earlier version")]);
   },

@@ -134,7 +134,8 @@ class Life {
     // If the log may never have known the person, a shorter name can mean any one people that fits.
     const isClear = naming === "full" || this.drawn.watchesPeoples;
     const meant = PEOPLES.filter((each) => (isClear ? each === people : each.endsWith(kind ?? "")));
-    const { left } = result.report;
+    // That reason names a whole table, and would excuse each event in it.
+    const left = result.report.left.filter(({ why }) => why !== "expired-link");
     const hasOtherKey = left.some(({ why }) => why === "other-value");
     const faults = meant.map((victim) => {
       const isOwn = (event, text = event.text) => this.isOf(event, text, victim, id, this.settings);

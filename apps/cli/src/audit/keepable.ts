@@ -12,6 +12,7 @@ export const KEEPABLE: readonly string[] = Object.keys({
   "other-value": true,
   "new-key": true,
   referred: true,
+  "expired-link": true,
 } satisfies Record<NonNullable<EraseOptions["keep"]>[number], true>);
 
 export function keepable(text: string): string {
