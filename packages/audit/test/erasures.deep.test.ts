@@ -1,10 +1,12 @@
-import { describe } from "vitest";
+import { beforeEach, describe } from "vitest";
 import { testDrawnLives } from "./drawn-lives.js";
 import { testDrawnShops } from "./drawn-shops.js";
 import { useServer } from "./server.js";
 
 describe("forgetting", () => {
   const server = useServer();
+  // Each check and export reads the batches of all logs in its ledger.
+  beforeEach(server.newLedger);
   testDrawnLives(server, 100);
   testDrawnShops(server, 100);
 });

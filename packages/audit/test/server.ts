@@ -25,7 +25,7 @@ export function useServer(isConcurrent = false) {
     server.dir = await mkdtemp(join(tmpdir(), "sealane-audit-"));
     await chmod(server.dir, 0o755);
     server.host = await startPostgres(all, server.dir);
-    server.cluster = await startCluster({ app: auditApp, nodes: 1, users });
+    await newLedger();
     await run("psql", "postgres", "-c", "create role app login; create role clerk login; create role anna");
   });
   afterAll(async () => {
@@ -34,6 +34,11 @@ export function useServer(isConcurrent = false) {
     await all[0]?.kill("SIGQUIT");
     await rm(server.dir, { recursive: true, force: true });
   });
+
+  async function newLedger() {
+    await server.cluster?.stop();
+    server.cluster = await startCluster({ app: auditApp, nodes: 1, users });
+  }
 
   async function run(program: string, ...args: string[]): Promise<string> {
     const env = { ...process.env, PGHOST: server.host, PGUSER: "owner" };
@@ -107,7 +112,7 @@ export function useServer(isConcurrent = false) {
     return audit.check(options);
   }
 
-  return { server, run, newDatabase, restored, dumpOf, exported, checked };
+  return { server, run, newLedger, newDatabase, restored, dumpOf, exported, checked };
 }
 
 /** A superuser gets an event trigger. The owner of the tables does not, and relies on the relay. */

@@ -21,6 +21,7 @@ const ENV = {
     .filter((folder) => !folder.endsWith(join("node_modules", ".bin")))
     .join(delimiter),
   NO_COLOR: "1",
+  ...(process.env.DOWNLOAD_CA_CERTS && { NODE_EXTRA_CA_CERTS: process.env.DOWNLOAD_CA_CERTS }),
   ...{ npm_config_yes: "true", npm_config_audit: "false", npm_config_fund: "false" },
   // A stalled download must be tried again long before its test ends.
   ...{ npm_config_fetch_retries: "5", npm_config_fetch_timeout: "90000", npm_config_update_notifier: "false" },

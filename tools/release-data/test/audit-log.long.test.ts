@@ -16,11 +16,16 @@ import { todayIn } from "./today.js";
 /** The event that waited is as old as the release. */
 const NEVER_LATE = { lateMs: Number.POSITIVE_INFINITY };
 
+// To load an empty database takes a third of the time that a new one needs.
+const empty = await PGlite.create();
+const loadDataDir = await empty.dumpDataDir("none");
+await empty.close();
+
 async function load(release: string) {
   const { dir, report } = await dataOf(release);
   const { checked } = report.audit ?? expect.fail('the report has no part "audit"');
   const at = (file: string): string => join(dir, "audit", file);
-  const database = new PGlite();
+  const database = new PGlite({ loadDataDir });
   onTestFinished(() => database.close());
   await database.exec(`${await readFile(at("database.sql"), "utf8")}; set search_path = public`);
   const addresses = { node: await freeAddress(), api: await freeAddress() };
@@ -114,7 +119,7 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   const { library } = await programsOf("0.4.0");
   const apiKey = "the key of the relay";
   const cluster = await startCluster({ app: auditApp, nodes: 1, users: { relay: { apiKey, roles: ["recorder"] } } });
-  const database = new PGlite();
+  const database = new PGlite({ loadDataDir });
   onTestFinished(async () => void (await Promise.all([cluster.stop(), database.close()])));
   await database.exec(`create role shop; create schema north; create schema south;
     create table north.customers (id int primary key); create table south.customers (id int primary key);
@@ -186,7 +191,7 @@ test.each(["0.3.0", "0.4.0"])("erase and holds find an address among the events 
   const { library } = await programsOf(release);
   const apiKey = "the key of the relay";
   const cluster = await startCluster({ app: auditApp, nodes: 1, users: { relay: { apiKey, roles: ["recorder"] } } });
-  const database = new PGlite();
+  const database = new PGlite({ loadDataDir });
   onTestFinished(async () => void (await Promise.all([cluster.stop(), database.close()])));
   await database.exec(`create table addresses (id int primary key, street text);
     create table customers (id int primary key, "user's home" int constraint home references addresses)`);
@@ -214,7 +219,7 @@ test("the file of a row says what 0.4.0 has not recorded about its key", async (
   const { library } = await programsOf("0.4.0");
   const apiKey = "the key of the relay";
   const cluster = await startCluster({ app: auditApp, nodes: 1, users: { relay: { apiKey, roles: ["recorder"] } } });
-  const database = new PGlite();
+  const database = new PGlite({ loadDataDir });
   onTestFinished(async () => void (await Promise.all([cluster.stop(), database.close()])));
   const cases = [
     ["retyped", "int", "alter id type text", "limited"],

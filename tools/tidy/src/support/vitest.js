@@ -20,6 +20,13 @@ const TIMEOUT_MS = { quick: 3 * MINUTE_MS, long: 10 * MINUTE_MS, deep: 240 * MIN
 /** A poll ends before its test, so that the test can say what it waited for. */
 const POLL_MS = { quick: MINUTE_MS, long: 2 * MINUTE_MS, deep: 5 * MINUTE_MS };
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
+/**
+ * Node.js reads extra authorities at each start, which can take longer than a whole command. Only
+ * downloads need them, so tools/pack/test/machine.ts puts them back.
+ */
+const NO_AUTHORITIES = { NODE_EXTRA_CA_CERTS: "", DOWNLOAD_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? "" };
+/** A quick test needs only Node.js. It finds no other program, also on a machine that has one. */
+const ENV = { quick: { ...NO_AUTHORITIES, PATH: here("./no-programs") }, long: NO_AUTHORITIES, deep: {} };
 
 /**
  * The settings of one tier.
@@ -41,13 +48,13 @@ export function tierConfig(tier, { folders = "", isBuilt = false } = {}) {
       include: [`${folders}{src,test}/${TIERS[tier].include}`],
       exclude: [...configDefaults.exclude, ...TIERS[tier].exclude],
       setupFiles: [here("./seed-setup.ts"), here("./links-setup.ts"), here("./tables-setup.ts")],
-      // A quick test needs only Node.js. It finds no other program, also on a machine that has one.
-      env: tier === "quick" ? { PATH: here("./no-programs") } : {},
+      env: ENV[tier],
       // Loading the modules takes longer than most test files, so the files of one process share them.
       isolate: false,
       // The simulator makes many short-lived objects. With more room, fewer of them are copied.
       execArgv: ["--max-semi-space-size=64"],
-      server: { deps: { external: [/\/dist\//] } },
+      // Vite would need seconds for each copy of the bundled library of an earlier release.
+      server: { deps: { external: [/\/dist\//, /\/library\.mjs$/] } },
       testTimeout: TIMEOUT_MS[tier],
       hookTimeout: TIMEOUT_MS[tier],
       expect: { poll: { interval: 10, timeout: POLL_MS[tier] } },

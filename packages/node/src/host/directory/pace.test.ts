@@ -1,11 +1,14 @@
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { pacer } from "./pace.js";
-
-vi.mock("node:timers/promises", () => ({ setTimeout: async () => {} }));
 
 test("a read does not wait for a file descriptor for ever", async () => {
   const error = Object.assign(new Error(), { code: "EMFILE" });
   let attempts = 0;
   const read = async () => ++attempts > 1_000 || Promise.reject(error);
-  await expect(pacer(new AbortController().signal)(read)).rejects.toBe(error);
+  // While the clock stands still, each pause after the first read is empty.
+  const clock = vi.spyOn(performance, "now").mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
+  const paced = pacer(new AbortController().signal);
+  await paced(async () => {});
+  await expect(paced(read)).rejects.toBe(error);
 });
