@@ -163,7 +163,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       project = await newUser(join(dir, "tools"));
       await sh(`echo {} > package.json && npm install ${packed} ${TOOLS}`, project);
     }, TIMEOUT_MS);
-    testUsersTools(() => ({ project, packed }));
+    testUsersTools(() => project);
   });
 
   test("the Containerfile's commands give a node that runs without root", async () => {

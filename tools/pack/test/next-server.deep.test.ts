@@ -50,7 +50,7 @@ beforeAll(async () => {
     "app/layout.js": "export default ({ children }) => <html><body>{children}</body></html>;",
     "app/shown/page.js": FEE_PAGE,
   });
-  await sh(`npm install ${packed} ${TOOLS}`, project);
+  await sh(`npm install ${packed} ${TOOLS} publint@0.3.25 @arethetypeswrong/cli@0.18.5`, project);
 });
 afterAll(() => rm(dir, { recursive: true, force: true }));
 
@@ -106,6 +106,8 @@ test.each(["main.cts", "main.mts"])("the types that %s gets have no mistake of t
   await writeFiles(project.cwd, { [`typed/${file}`]: TYPED });
   await sh(`npx tsc --module node16 ${STRICT} --noEmit typed/${file}`, project);
 });
+
+test("publint finds nothing in the packed file", () => sh(`npx publint run ${packed} --strict`, project));
 
 test("each entry point has the right types for each resolution", async () => {
   // These are files to copy or to serve.

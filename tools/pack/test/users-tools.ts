@@ -9,7 +9,6 @@ export const NEXT = "next@16.5.3 react@19.3.1 react-dom@19.3.1";
 export const TOOLS = [
   NEXT,
   "esbuild@0.28.2 vite@8.3.8 vitest@4.1.12 jest@30.5.2 typescript@5.9.3 @types/node@20.19.43",
-  "publint@0.3.25 @arethetypeswrong/cli@0.18.5",
 ].join(" ");
 
 const readme = await readFile(join(ROOT, "README.md"), "utf8");
@@ -72,11 +71,11 @@ export async function serving(line: string, shell: Shell) {
   return async (route: string) => (await fetch(`${url}/${route}`)).text();
 }
 
-/** @param installed - A project with `sealane` and `TOOLS`, and the packed file. */
-export function testUsersTools(installed: () => { project: Shell; packed: string }): void {
+/** @param installed - A project with `sealane` and `TOOLS`. */
+export function testUsersTools(installed: () => Shell): void {
   /** Each tool works in a folder of its own, and finds the packages above it. */
   async function folder(name: string, files: Readonly<Record<string, string>>): Promise<Shell> {
-    const { project } = installed();
+    const project = installed();
     const cwd = join(project.cwd, name);
     await writeFiles(cwd, { "package.json": "{}", ...files });
     return { cwd, env: { ...project.env, PATH: `${project.cwd}/node_modules/.bin:${project.env.PATH}` } };
@@ -84,7 +83,7 @@ export function testUsersTools(installed: () => { project: Shell; packed: string
 
   /** Runs a bundle where it finds no package. */
   async function runAlone(shell: Shell, out: string, file: string): Promise<string> {
-    const cwd = join(installed().project.cwd, "..", "alone");
+    const cwd = join(installed().cwd, "..", "alone");
     await rm(cwd, { recursive: true, force: true });
     await cp(join(shell.cwd, out), cwd, { recursive: true });
     return sh(`node ${file} 2>&1`, { cwd });
@@ -189,17 +188,9 @@ export function testUsersTools(installed: () => { project: Shell; packed: string
   });
 
   test.each(["next dev", "next build && next start"])("Next.js serves it with %s", async (line) => {
-    const { project } = installed();
+    const project = installed();
     await writeFiles(project.cwd, { "app/example/route.js": ROUTE });
     const npx = line.replaceAll("next ", "npx next ");
     expect(await (await serving(`${npx} --hostname 127.0.0.1 --port 0`, project))("example")).toBe(PRINTED);
-  });
-
-  test("publint and `attw` find nothing in the packed file", async () => {
-    const shell = await folder("lint", {});
-    const { packed } = installed();
-    await sh(`publint run ${packed} --strict`, shell);
-    // Each entry point takes seconds. The deep run checks them all.
-    await sh(`attw ${packed} --entrypoints .`, shell);
   });
 }
