@@ -60,7 +60,9 @@ export async function checkTables(log: OpenLog, findings: Findings, last: Bookma
     else
       for (const [index, { how, vals, layout }] of whole.listed.entries()) {
         const row = rowsIn(layout);
-        const key = row.key(vals) === "null" ? row.whole(vals) : row.key(vals);
+        // The log no longer has the values of an erased row.
+        const own = row.key(vals) === "null" ? row.whole(vals) : row.key(vals);
+        const key = vals.length === 0 && own !== "{}" ? "null" : own;
         // The last row stands for those that are not listed.
         const times = index + 1 === whole.listed.length ? whole.total - index : 1;
         findings.add({ problem: "differs", table, key, how }, { tableId: id, times });

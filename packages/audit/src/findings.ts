@@ -16,7 +16,8 @@ export const FINDINGS_MAX = 1_000;
  *
  * About a table:
  * - `gap`: its triggers were off or replaced at some moment after `since`.
- * - `differs`: the row with this `key` is not as the log has it. The key is JSON.
+ * - `differs`: the row with this `key` is not as the log has it. The key is JSON, and `null`
+ *   for an erased row.
  * - `unwatched`: it has no working trigger now.
  * - `unread`: it could not be compared, or its baseline is not done.
  * - `unerasable`: the column of its `person` is gone, so its new events cannot be erased.

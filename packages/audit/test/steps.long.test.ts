@@ -34,6 +34,14 @@ describe.concurrent("a comparison", () => {
     await owner.query("alter table orders alter pad type text using 'new'");
     expect(await checked(audit)).toMatchObject({ ...CLEAN, uncompared: [{ table: "public.orders", rows: 14 }] });
     expect(await one(owner, "select count(*) from sealane_audit.events where what = 'found'")).toBe("46");
+    await owner.query(`alter event trigger sealane_audit disable; alter table orders disable trigger user;
+      delete from orders where id = 5`);
+    expect((await checked(audit)).findings).toContainEqual({
+      problem: "differs",
+      table: "public.orders",
+      key: "null",
+      how: "removed",
+    });
   });
 
   test.each([

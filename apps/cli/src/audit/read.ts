@@ -95,7 +95,7 @@ export function checkLines(report: Report, since?: Date): string[] {
       ? [[headline, all, ...counts].join(", ")]
       : [
           headline,
-          `checked now: ${[`${partial.events} of ${all}`, `${partial.newEvents} new`, ...counts].join(", ")}`,
+          `checked now: ${[`${partial.events.toLocaleString("en-US")} of ${all}`, `${partial.newEvents} new`, ...counts].join(", ")}`,
           ...(partial.tables.length > 0 ? [`not compared whole: ${partial.tables.join(", ")}`] : []),
           `The database says that the rest was checked at ${partial.restCheckedSince} or later. --full checks everything.`,
         ];
@@ -124,7 +124,7 @@ function findingText(finding: Finding): string {
     case "gap":
       return `${finding.table} was not watched at some time after ${finding.since}`;
     case "differs":
-      return `the row ${keyText(finding.key)} of ${finding.table} ${ROW_WORDS[finding.how]}`;
+      return `${finding.key === "null" ? "an erased row" : `the row ${keyText(finding.key)}`} of ${finding.table} ${ROW_WORDS[finding.how]}`;
     case "unwatched":
       return `${finding.table} has no working trigger`;
     case "unread":
