@@ -188,6 +188,7 @@ export class Audit {
     isDryRun(options);
     return this.#deciding(async () => {
       await requireDecided(this.#log);
+      await this.baseline(); // A migration may have changed whose a row is.
       return erase(this.#log, person, options);
     });
   }

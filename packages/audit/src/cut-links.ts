@@ -1,33 +1,63 @@
-/** Finds the tables in which an expiry may have removed the link from a row to its person. */
+/** Finds the tables in which an expiry or a restore may have cut a row's link to its person. */
+import { DEPTH } from "@sealane/receipt/audit";
 import type { Query } from "./database.js";
-import type { Kind, Kinds } from "./kinds.js";
+import type { Kind, Kinds, Table } from "./kinds.js";
 import { COUNTED_EVENTS_MAX } from "./left.js";
 import { isOfKind } from "./references.js";
-import { actionTerms, personlessClues, someEventsSql, someListedSql } from "./search.js";
+import { actionTerms, eventsSql, personlessClues, someEventsSql, someListedSql } from "./search.js";
 import { DISOWNING } from "./sql/indexing.js";
 
-/**
- * An expiry keeps the last version of a row, but not whose it was before. So such a table has an
- * event with a row, but with neither a person nor its last layer. The index must be up to date.
- */
+/** The index must be up to date. A table with too many events to look at is always among them. */
 export async function tablesWithCutLinks(query: Query, kinds: Kinds, meant: readonly Kind[]): Promise<number[]> {
-  const expiry = `select from ${someEventsSql(actionTerms("expire"))} as e
-    where what = 'expire' and notice not like '%"isErasure": true%' limit 1`;
-  if ((await query(expiry)).length === 0) return [];
+  const noticesSql = (what: string): string => `${someEventsSql(actionTerms(what))} as e where what = '${what}'`;
+  const [{ hasExpiry = false, lossId = null } = {}] = await query<{ hasExpiry: boolean; lossId: number | null }>(
+    `select exists (select from ${noticesSql("expire")} and notice not like '%"isErasure": true%') as "hasExpiry",
+       (select min(id) from ${noticesSql("restore")} and notice not like '%"events": []%') as "lossId"`,
+  );
   const ids: number[] = [];
   for (const table of kinds.tables.values()) {
     const column = table.columns.find(({ role }) => role === "person");
     if (column === undefined || !meant.some((kind) => isOfKind(kinds, column, kind))) continue;
-    // The first version of a row has had no earlier person. But a move to a partition inserts too.
-    const isFirst = `what = 'baseline' or what = 'insert'
-      and exists (select from tables as t join pg_class on oid = relation_of(t) where t.id = ${table.id} and relkind = 'r')`;
-    const found = await query(`select from (
-        select * from (select * from ${someEventsSql(actionTerms(`${table.id}${DISOWNING}`))} as e
-          union all select * from ${someListedSql(personlessClues([table]))} as e) as e
-        where table_id = ${table.id} and after is not null and coalesce(persons[1], after[${column.slot}]) is null
-        limit ${COUNTED_EVENTS_MAX + 1}
-      ) as e having bool_or(depth is not null and not (${isFirst})) or count(*) > ${COUNTED_EVENTS_MAX}`);
-    if (found.length > 0) ids.push(table.id);
+    const signs = [
+      ...(hasExpiry ? [afterExpirySql(table, column.slot)] : []),
+      ...(lossId === null ? [] : [afterLossSql(table, column.slot, lossId)]),
+    ];
+    if (signs.length > 0 && (await query(`(${signs.join(") union all (")})`)).length > 0) ids.push(table.id);
   }
   return ids;
+}
+
+/**
+ * An expiry keeps the last version of a row, but not whose it was before. So the table has an event
+ * with a row, but with neither a person nor its last layer.
+ */
+function afterExpirySql(table: Table, slot: number): string {
+  // The first version of a row has had no earlier person. But a move to a partition inserts too.
+  const isFirst = `what = 'baseline' or what = 'insert'
+    and exists (select from tables as t join pg_class on oid = relation_of(t) where t.id = ${table.id} and relkind = 'r')`;
+  return `select from (
+      select * from (select * from ${someEventsSql(actionTerms(`${table.id}${DISOWNING}`))} as e
+        union all select * from ${someListedSql(personlessClues([table]))} as e) as e
+      where table_id = ${table.id} and after is not null and coalesce(persons[1], after[${slot}]) is null
+      limit ${COUNTED_EVENTS_MAX + 1}
+    ) as e having bool_or(depth is not null and not (${isFirst})) or count(*) > ${COUNTED_EVENTS_MAX}`;
+}
+
+/**
+ * A restore can bring an erased row back from the time before it had its person. The next write of
+ * that row then logs its values again, and the event before that one has no content.
+ */
+function afterLossSql(table: Table, slot: number, lossId: number): string {
+  const clues = {
+    ...personlessClues([table]),
+    ids: [{ first: lossId, end: Number.MAX_SAFE_INTEGER }],
+    needsBefore: true,
+  };
+  return `with written as materialized (
+      select from_tag from ${someListedSql(clues)} as e
+      where table_id = ${table.id} and from_tag is not null and before is not null and before[${slot}] is null
+      limit ${COUNTED_EVENTS_MAX + 1}
+    ) select where (select count(*) from written) > ${COUNTED_EVENTS_MAX} or exists (
+      select from ${eventsSql({ tags: "array(select encode(from_tag, 'hex') from written)" })} as e
+      where table_id = ${table.id} and depth = ${DEPTH.head} and to_tag = any(array(table written)))`;
 }

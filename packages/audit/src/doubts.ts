@@ -1,7 +1,7 @@
 /** Names the events that may be a person's, although they do not have the value that is erased. */
 import { type Changed, nameChangedKeys, nameNewKeys } from "./changed-keys.js";
 import type { Choice } from "./choose.js";
-import { type Claim, ownersIn } from "./claims.js";
+import { type Claim, type Facts, ownersIn } from "./claims.js";
 import { tablesWithCutLinks } from "./cut-links.js";
 import { nameIndirect, readUnjudged } from "./indirect.js";
 import type { Kind, Kinds } from "./kinds.js";
@@ -9,10 +9,11 @@ import type { Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
 import { findMatches, type Match, type Unreadable } from "./matches.js";
 import { readLinks } from "./other-keys.js";
-import { ownerlessBeside, ownerlessSide } from "./ownerless.js";
+import { currentAmong, ownerlessBeside, ownerlessSide } from "./ownerless.js";
 import { readReferences } from "./references.js";
 import { nameReferred } from "./referred.js";
 import { nameReferring } from "./referring.js";
+import type { Found } from "./stored.js";
 import { nameUnlinked } from "./unlinked.js";
 import { nameUnreadable, underFormerKeys } from "./unreadable.js";
 import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
@@ -93,27 +94,35 @@ async function nameEarlierEvents(
 async function decideOwnerless(
   log: OpenLog,
   kinds: Kinds,
-  { chosen, last }: Findings,
+  { person, chosen, last }: Findings,
   { withoutPerson }: Answers,
   left: Leftovers,
 ): Promise<Match[]> {
   const seen = new Set([...chosen.keys()].map(({ id }) => id));
-  const beside = await ownerlessBeside(log, kinds, last, [...chosen.keys()]);
+  const beside = await ownerlessBeside(log, kinds, last, [...chosen.keys()], [person]);
+  const heirOf = (event: Facts): string | null => ownersIn(kinds, event)?.[0] ?? null;
+  const orphans = [...beside].flat(2).filter((event) => withoutPerson === "erase" && heirOf(event) === null);
+  const current = await currentAmong(log, kinds, orphans);
+  const isUndeleted = (event: Found & Facts): boolean => current.has(event.id) && heirOf(event) === null;
   for (const [border, events] of beside) {
-    const hasRowLeft = ownerlessSide(kinds, border) === "later";
     const own = { type: "own", kind: chosen.get(border)?.kind } as const;
-    if (withoutPerson === "erase") chosen.set(border, own);
-    else if (withoutPerson === "keep" && hasRowLeft) left.add("kept", border.tableId);
-    else if (withoutPerson === undefined && (hasRowLeft || events.length > 0)) {
+    const hasRowLeft = ownerlessSide(kinds, border) === "later";
+    const others = events.filter(({ id }) => !seen.has(id));
+    for (const { id } of others) seen.add(id);
+    if (withoutPerson === "keep") {
+      for (const { tableId } of hasRowLeft ? [border, ...others] : others) left.add("kept", tableId);
+    } else if (withoutPerson === undefined || (!left.keeps("undeleted") && [border, ...events].some(isUndeleted))) {
+      if (!hasRowLeft && events.length === 0) continue;
       // Only this event leads from the person to the others, so the next call needs it.
       chosen.delete(border);
-      left.add("ownerless", border.tableId);
-    }
-    for (const event of events.filter(({ id }) => !seen.has(id))) {
-      seen.add(event.id);
-      const [heir] = ownersIn(kinds, event) ?? [];
-      if (withoutPerson === "erase") chosen.set({ ...event, claims: [] }, { ...own, ...(heir != null && { heir }) });
-      else left.add(withoutPerson === "keep" ? "kept" : "ownerless", event.tableId);
+      for (const { tableId } of [border, ...others]) left.add(withoutPerson ? "undeleted" : "ownerless", tableId);
+    } else {
+      if (hasRowLeft && !isUndeleted(border)) chosen.set(border, own);
+      for (const event of others) {
+        const heir = heirOf(event);
+        chosen.set({ ...event, claims: [] }, { ...own, ...((heir !== null || isUndeleted(event)) && { heir }) });
+      }
+      for (const { tableId } of [border, ...others].filter(isUndeleted)) left.add("undeleted", tableId);
     }
   }
   return [...chosen.keys()].filter((event) => beside.has(event) || event.claims.length === 0);
@@ -132,7 +141,7 @@ async function nameOtherTables(
   // Once the person's own events are gone, nothing shows the kind that a repeated call means.
   const meant = target ? [target] : kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
   for (const id of await tablesWithCutLinks(slowQuery, kinds, meant))
-    left.add(withoutPerson === "keep" ? "kept" : "expired-link", id, undefined, 0);
+    left.add(withoutPerson === "keep" ? "kept" : "lost-link", id, undefined, 0);
   const unjudged = await readUnjudged(slowQuery, kinds, meant);
   const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
   const all = await readReferences(log, kinds);

@@ -116,7 +116,13 @@ function claimsOf(kinds: Kinds, { value, kind }: HeldKey, event: Facts): Claim[]
 /** Finds the events that lie beside the person's own, and do not have one of the keys. */
 async function followRows(log: OpenLog, kinds: Kinds, last: number, references: readonly Reference[], reach: Reach) {
   const own = [...reach.own.values()];
-  const ownerless = await ownerlessBeside(log, kinds, last, own);
+  const ownerless = await ownerlessBeside(
+    log,
+    kinds,
+    last,
+    own,
+    reach.keys.map(({ value }) => value),
+  );
   for (const events of ownerless.values()) for (const { id } of events) reach.beside.add(id);
   for (const [{ id }] of await underFormerKeys(log.query, kinds, own, last)) reach.beside.add(id);
   // A hold without a kind can mean several persons, and one of them may be the address of another.

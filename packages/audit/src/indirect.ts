@@ -81,7 +81,7 @@ export async function nameIndirect(
     const homes = homesOf(kinds, person.kind);
     if (!table.reaches.some((each) => homes.has(each))) continue;
     // A row that was deleted before it got that column has never shown its person.
-    const events = `(select *, bool_or(to_tag is not null and ${WIDTH} >= ${person.slot})
+    const events = `(select *, bool_or((to_tag is not null or before[${person.slot}] is not null) and ${WIDTH} >= ${person.slot})
       over (partition by coalesce(to_tag, from_tag)) as is_shown from ${eventsSql({ lists: [table.id] })} as e where table_id = $1::int)`;
     await add("unreadable", table.id, events, `${WIDTH} < ${person.slot} and is_shown is not true`);
   }

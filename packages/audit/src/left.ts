@@ -27,9 +27,13 @@ const REASONS = {
     true,
     "their rows had no person directly before or after they were this person's. Say whether to erase or keep events without a person",
   ],
-  "expired-link": [
+  undeleted: [
     true,
-    "the log has rows of this table without a person, and the events that said whose they once were may have expired. Only an expiry after their deletion removes them",
+    "their rows have lost this person, and are still in the table. Delete those first, because no later erasure would find them",
+  ],
+  "lost-link": [
+    true,
+    "the log has rows of this table without a person, and the events that said whose they once were may have expired, or have gone with a restore. Only an expiry after their deletion removes them",
   ],
   "unknown-kind": [
     true,
@@ -72,7 +76,8 @@ export const KEEPABLE = [
   "other-value",
   "new-key",
   "referred",
-  "expired-link",
+  "undeleted",
+  "lost-link",
 ] as const satisfies readonly Left["why"][];
 
 export interface Left extends TableCount {

@@ -99,7 +99,7 @@ test.concurrent.for(["", "update orders set note = 'another'"])(
     expect(await left()).toEqual([]);
     await app.query(`update orders set customer = null; ${sql}`);
     await expireAll();
-    for (const answer of [{ keep: ["expired-link"] }, { withoutPerson: "keep" }])
+    for (const answer of [{ keep: ["lost-link"] }, { withoutPerson: "keep" }])
       expect(await left(answer)).toMatchObject([{ table: "public.orders", why: "kept" }]);
     // The second call finds no event of the person, and must not succeed either.
     for (const answer of [{ withoutPerson: "erase" }, {}])

@@ -135,7 +135,7 @@ class Life {
     const isClear = naming === "full" || this.drawn.watchesPeoples;
     const meant = PEOPLES.filter((each) => (isClear ? each === people : each.endsWith(kind ?? "")));
     // That reason names a whole table, and would excuse each event in it.
-    const left = result.report.left.filter(({ why }) => why !== "expired-link");
+    const left = result.report.left.filter(({ why }) => why !== "lost-link");
     const hasOtherKey = left.some(({ why }) => why === "other-value");
     const faults = meant.map((victim) => {
       const isOwn = (event, text = event.text) => this.isOf(event, text, victim, id, this.settings);

@@ -48,7 +48,8 @@ describe.concurrent("other keys", () => {
     const shop = await newDatabase(ITEMS);
     const audit = await shop.open({ tables: { ...BUYERS, items: {} } });
     await audit.baseline();
-    await shop.app.query(`${changes}; insert into items values (11, 'own item')`);
+    await shop.app.query(`${changes}; insert into items values (11, 'own item');
+      delete from items where part_of = 11; delete from orders where buyer is null`);
     const options = { kind: "users", withoutPerson: "erase" };
     const reasons = async () => (await erased(audit, "1", options)).left.map(({ why }) => why);
     for (const _ of [1, 2]) expect(await reasons()).toEqual(["indirect", "lead"]);

@@ -12,7 +12,8 @@ export const KEEPABLE: readonly string[] = Object.keys({
   "other-value": true,
   "new-key": true,
   referred: true,
-  "expired-link": true,
+  undeleted: true,
+  "lost-link": true,
 } satisfies Record<NonNullable<EraseOptions["keep"]>[number], true>);
 
 export function keepable(text: string): string {

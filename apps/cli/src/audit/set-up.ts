@@ -78,7 +78,12 @@ function restoreLines(restore: Restored | undefined, isTrial: boolean): string[]
   return [
     `restore:  ${lost} events ${are} lost, and ${again} ${are} erased or expired again`,
     ...countLines(erasedAgainIn),
-    ...(erasedAgain > 0 ? ["  The tables may have those persons' rows again. Delete them, and erase once more."] : []),
+    ...(erasedAgain > 0
+      ? [
+          "  If persons were erased, the tables may have their rows again. Delete those, and erase once more.",
+          "  Give a row without a person to its person before you delete it, or no erasure finds it.",
+        ]
+      : []),
     ...undone.map(({ advice }) => visibleText(`undone:   ${advice}.`)),
   ];
 }

@@ -1,0 +1,107 @@
+/** Rows that get or lose their person without an event that shows both states. */
+import { describe, expect, test } from "vitest";
+import { useServer } from "./server.js";
+
+const tables = { customers: { person: "id" }, orders: { person: "customer" } };
+const ALL = { withoutPerson: "erase" };
+const migrate = (sql) => `alter table orders alter customer type bigint using ${sql}`;
+
+describe.concurrent("a row without a person", () => {
+  const { newDatabase, checked, exported, restored, dumpOf } = useServer(true);
+
+  async function newShop(customer) {
+    const shop =
+      await newDatabase(`create table customers (id int primary key); insert into customers values (17), (18);
+      create table orders (id int primary key, customer int references customers on delete set null, street text);
+      insert into orders values (1, ${customer}, 'Elm Street'), (2, null, 'Oak Street')`);
+    const audit = await shop.open({ tables });
+    await audit.baseline();
+    return { ...shop, audit };
+  }
+
+  async function leftBy(audit, options = {}, person = "17") {
+    const left = [];
+    await audit
+      .erase(person, { kind: "customers", ...options, onReport: (report) => left.push(...report.left) })
+      .catch((error) => expect(error.code, error.message).toBe("incomplete"));
+    return left.map(({ why }) => why);
+  }
+
+  async function streetsIn(owner) {
+    const { rows } = await owner.query("select string_agg(e::text, '') as text from sealane_audit.events as e");
+    return [...new Set(rows[0].text.match(/\w+(?= Street)/g))].sort();
+  }
+
+  test.each([
+    [null, "case id when 1 then 17 end"],
+    [17, "null"],
+  ])("is held and erased, if a write hides that a migration has changed its person %s", async (first, then) => {
+    const { audit, app, owner } = await newShop(first);
+    await app.query(
+      `${migrate(then)}; update orders set street = 'Ash Street' where id = 1; delete from orders where id = 1`,
+    );
+    expect(await leftBy(audit, { dryRun: true })).toEqual(["ownerless"]);
+    await audit.hold("case", { person: "17", kind: "customers" });
+    const before = new Date((await exported(audit)).facts.until);
+    expect(await audit.expire({ before, dryRun: true })).toEqual({ held: 4, expired: 2 });
+    await audit.release("case");
+    expect(await leftBy(audit, ALL)).toEqual([]);
+    expect(await streetsIn(owner)).toEqual(["Oak"]);
+  });
+
+  test("stays if it has been another person's in between", async () => {
+    const { audit, app, owner } = await newShop(17);
+    await app.query(
+      `update orders set customer = 18, street = 'Ash Street' where id = 1; ${migrate("null")}; delete from orders`,
+    );
+    expect(await leftBy(audit)).toEqual([]);
+    expect(await streetsIn(owner)).toEqual(["Ash", "Oak"]);
+  });
+
+  test.each([
+    ["delete from customers", "delete from orders"],
+    [migrate("null"), "truncate orders"],
+    ["update orders set customer = null; update orders set id = id + 5", "drop table orders"],
+  ])("keeps its link while its table has it (%s)", async (disown, remove) => {
+    const { audit, app, owner } = await newShop(17);
+    await app.query(disown);
+    expect(await leftBy(audit, ALL)).toEqual(["undeleted"]);
+    await app.query(remove);
+    expect(await leftBy(audit, ALL)).toEqual([]);
+    expect(await streetsIn(owner)).toEqual(["Oak"]);
+  });
+
+  test("keeps only its last version, if the caller has made that anonymous", async () => {
+    const { audit, app, owner } = await newShop(17);
+    await app.query("delete from customers; update orders set street = 'No Street' where id = 1");
+    expect(await leftBy(audit, { ...ALL, keep: ["undeleted"] })).toEqual(["kept"]);
+    expect(await streetsIn(owner)).toEqual(["No", "Oak"]);
+    expect(await checked(audit)).not.toHaveProperty("uncompared");
+  });
+
+  test.each([
+    ["", ["lost-link"], ["Elm", "Oak"]],
+    ["update orders set customer = 17 where id = 1", [], ["Oak"]],
+  ])("is named or erased after a restore has brought it back (%s)", async (sql, left, streets) => {
+    const { audit, app, name } = await newShop(null);
+    const dump = await dumpOf(name);
+    await app.query("update orders set customer = 17 where id = 1; delete from orders where id = 1");
+    await leftBy(audit, ALL);
+    const copy = await restored(dump);
+    const again = await copy.open({ tables, restored: {} });
+    await again.acknowledge(["gap"]);
+    await copy.owner.query(`${sql}; delete from orders`);
+    expect([await leftBy(again, ALL), await streetsIn(copy.owner)]).toEqual([left, streets]);
+  });
+
+  test("does not fail the erasure of others, while a lead shows whose it was", async () => {
+    const { audit, app, open } = await newShop(null);
+    await app.query("create table tickets (id int primary key); insert into tickets values (1)");
+    await (await open({ tables: { tickets: {} } })).baseline();
+    await app.query("alter table tickets add customer int references customers; update tickets set customer = 17");
+    await open({ tables: { tickets: { person: "customer" } } });
+    await app.query("delete from tickets");
+    expect(await leftBy(audit)).toEqual(["unreadable", "lead"]);
+    expect(await leftBy(audit, {}, "18")).toEqual([]);
+  });
+});
