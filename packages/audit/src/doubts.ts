@@ -9,11 +9,12 @@ import type { Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
 import { findMatches, type Match, type Unreadable } from "./matches.js";
 import { readLinks } from "./other-keys.js";
-import { currentAmong, ownerlessBeside, ownerlessSide } from "./ownerless.js";
+import { currentAmong, ownerlessBeside } from "./ownerless.js";
 import { readReferences } from "./references.js";
 import { nameReferred } from "./referred.js";
 import { nameReferring } from "./referring.js";
 import type { Found } from "./stored.js";
+import { ownerlessSide } from "./trails.js";
 import { nameUnlinked } from "./unlinked.js";
 import { nameUnreadable, underFormerKeys } from "./unreadable.js";
 import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
@@ -101,22 +102,31 @@ async function decideOwnerless(
   const seen = new Set([...chosen.keys()].map(({ id }) => id));
   const beside = await ownerlessBeside(log, kinds, last, [...chosen.keys()], [person]);
   const heirOf = (event: Facts): string | null => ownersIn(kinds, event)?.[0] ?? null;
-  const orphans = [...beside].flat(2).filter((event) => withoutPerson === "erase" && heirOf(event) === null);
+  const orphans = [...beside]
+    .flatMap(([border, { events }]) => [border, ...events])
+    .filter((event) => withoutPerson === "erase" && heirOf(event) === null);
   const current = await currentAmong(log, kinds, orphans);
   const isUndeleted = (event: Found & Facts): boolean => current.has(event.id) && heirOf(event) === null;
-  for (const [border, events] of beside) {
+  for (const [border, { events, isCut }] of beside) {
     const own = { type: "own", kind: chosen.get(border)?.kind } as const;
     const hasRowLeft = ownerlessSide(kinds, border) === "later";
     const others = events.filter(({ id }) => !seen.has(id));
     for (const { id } of others) seen.add(id);
+    const doubts = [
+      withoutPerson === undefined && "ownerless",
+      [border, ...events].some(isUndeleted) && "undeleted",
+      isCut && "lost-link",
+    ] as const;
+    const doubt = doubts.find((why) => why && !left.keeps(why));
     if (withoutPerson === "keep") {
       for (const { tableId } of hasRowLeft ? [border, ...others] : others) left.add("kept", tableId);
-    } else if (withoutPerson === undefined || (!left.keeps("undeleted") && [border, ...events].some(isUndeleted))) {
-      if (!hasRowLeft && events.length === 0) continue;
+    } else if (doubt) {
+      if (!hasRowLeft && events.length === 0 && !isCut) continue;
       // Only this event leads from the person to the others, so the next call needs it.
       chosen.delete(border);
-      for (const { tableId } of [border, ...others]) left.add(withoutPerson ? "undeleted" : "ownerless", tableId);
+      for (const { tableId } of [border, ...others]) left.add(doubt, tableId);
     } else {
+      if (isCut) left.add("lost-link", border.tableId, undefined, 0);
       if (hasRowLeft && !isUndeleted(border)) chosen.set(border, own);
       for (const event of others) {
         const heir = heirOf(event);

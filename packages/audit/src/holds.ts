@@ -11,6 +11,7 @@ import {
   mayLinkSql,
   namesRow,
   oldColumnsOf,
+  ownersIn,
 } from "./claims.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
@@ -55,6 +56,8 @@ export interface Reach {
   readonly own: Map<number, Found & Facts>;
   /** The other events of the same rows, and those of the rows to which they refer. */
   readonly beside: Set<number>;
+  /** In these tables, each ownerless event may be of such a row. */
+  readonly cut: Set<number | null>;
 }
 
 export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly StoredHold[]): Promise<Covers> {
@@ -74,7 +77,7 @@ export async function readReaches(
     const keys: Reach["keys"] = [{ value: hold.person, kind: hold.kind }];
     const meant = kinds.ofPersons.filter((kind) => mayBe(kinds, kind, hold.kind));
     const tables = new Map((await readUnjudged(log.slowQuery, kinds, meant)).map(({ id, ids }) => [id, ids]));
-    reaches.set(hold, { keys, tables, own: new Map(), beside: new Set() });
+    reaches.set(hold, { keys, tables, own: new Map(), beside: new Set(), cut: new Set() });
   }
   if (reaches.size > 0) {
     const last = await numberedIn(query);
@@ -90,12 +93,21 @@ export function coverOf(kinds: Kinds, reaches: ReadonlyMap<StoredHold, Reach>): 
   return (hold, event) => {
     const reach = reaches.get(hold);
     if (reach === undefined) return coversTable(kinds, hold.table_name, event.tableId);
-    return isUnjudged(reach, event) || reach.beside.has(event.id) || claims(kinds, reach, event);
+    return (
+      isUnjudged(reach, event) ||
+      reach.beside.has(event.id) ||
+      isCutOff(kinds, reach, event) ||
+      claims(kinds, reach, event)
+    );
   };
 }
 
 export function isUnjudged({ tables }: Reach, { id, tableId }: Found & Facts): boolean {
   return tables.get(tableId)?.some(({ first, end }) => first <= id && id < end) === true;
+}
+
+function isCutOff(kinds: Kinds, { cut }: Reach, event: Facts): boolean {
+  return cut.has(event.tableId) && ownersIn(kinds, event)?.length === 0;
 }
 
 /** A mere foreign key links no keys, and has a claim only on a key of its own kind. */
@@ -123,7 +135,11 @@ async function followRows(log: OpenLog, kinds: Kinds, last: number, references: 
     own,
     reach.keys.map(({ value }) => value),
   );
-  for (const events of ownerless.values()) for (const { id } of events) reach.beside.add(id);
+  for (const [{ tableId }, { events, isCut }] of ownerless) {
+    for (const { id } of events) reach.beside.add(id);
+    for (const { id, family } of isCut ? kinds.tables.values() : [])
+      if (family === kinds.tables.get(tableId ?? 0)?.family) reach.cut.add(id);
+  }
   for (const [{ id }] of await underFormerKeys(log.query, kinds, own, last)) reach.beside.add(id);
   // A hold without a kind can mean several persons, and one of them may be the address of another.
   const kindsOf = (event: Facts) => claimsOf(kinds, reach.keys[0], event).flatMap(({ kind }) => kind ?? []);
@@ -134,7 +150,7 @@ async function followRows(log: OpenLog, kinds: Kinds, last: number, references: 
   for (const kind of meant) {
     const events = own
       .filter((event) => kindsOf(event).includes(kind) || !kindsOf(event).some((each) => meant.includes(each)))
-      .flatMap((event) => [event, ...(ownerless.get(event) ?? [])]);
+      .flatMap((event) => [event, ...(ownerless.get(event)?.events ?? [])]);
     const { ids, tables } = await heldRows(log.slowQuery, kinds, references, { kind, events, unjudged });
     for (const id of ids) reach.beside.add(id);
     for (const id of tables) reach.tables.set(id, ALL_IDS);

@@ -33,7 +33,7 @@ const REASONS = {
   ],
   "lost-link": [
     true,
-    "the log has rows of this table without a person, and the events that said whose they once were may have expired, or have gone with a restore. Only an expiry after their deletion removes them",
+    "the log has rows of this table without a person, and an expiry, a restore or a migration may have cut their link to this one. Only an expiry after their deletion removes them",
   ],
   "unknown-kind": [
     true,

@@ -12,6 +12,18 @@ import type { Found } from "./stored.js";
 /** A person who may have more keys than this may have any. */
 export const KEYS_MAX = 100;
 
+/** The events of the comparison that has made the event `$1`, in the table `$2`. */
+export const COMPARISON = `with notices as (
+    select id, what = 'settled' as is_end from ${eventsSql(actionClues("settled", "alter", "gap"))} as e
+    where table_id = $2::int and what in ('settled', 'alter', 'gap') and notice is not null
+  ), bounds as materialized (
+    select coalesce((select min(id) from notices where id > previous and id < $1::bigint), previous) as low,
+      coalesce((select min(id) from notices where is_end and id > $1::bigint), (select max(id) from events)) as top
+    from (select coalesce(max(id), 0) as previous from notices where is_end and id < $1::bigint) as ended
+  ) select e.* from bounds, lateral (
+    select * from events where id between low and top union all select * from packed_among(int8range(low, top + 1))
+  ) as e where table_id = $2::int and what = 'found'`;
+
 export interface Key {
   readonly kind: Kind;
   readonly value: string;
@@ -93,17 +105,10 @@ async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promi
   const root = columns.findLast((column) => column.root?.table === column.table);
   if (event.what !== "found" || event.isChange || root === undefined) return [];
   const others = await query<Facts>(
-    `with settled as (
-       select id from ${eventsSql(actionClues("settled"))} as e where table_id = $2::int and what = 'settled' and notice is not null
-     ), bounds as materialized (
-       select coalesce((select max(id) from settled where id < $1::bigint), 0) as low,
-         coalesce((select min(id) from settled where id > $1::bigint), (select max(id) from events)) as top
-     ), compared as (
+    `with compared as (
        select id, sign(copies) as side, case when ${HAS_CONTENT} then array(
          select one from unnest(coalesce(after, before)) with ordinality as own (one, n) where not $3::jsonb @> to_jsonb(n)) end as rest
-       from bounds, lateral (
-         select * from events where id between low and top union all select * from packed_among(int8range(low, top + 1))
-       ) as e where table_id = $2::int and what = 'found' and copies <> 0
+       from (${COMPARISON}) as e where copies <> 0
      ), opposite as (
        select id, other.rest, other.rest = own.rest as is_same from compared as other, (select side, rest from compared where id = $1::bigint) as own
        where other.side <> own.side and other.rest is not null

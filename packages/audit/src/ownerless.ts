@@ -3,29 +3,27 @@
  * They may be the data of the person who had the row directly before or after that time.
  */
 
-import { cellsIn, type Facts, factsSql, oldColumnsOf, ownersIn } from "./claims.js";
+import { cellsIn, type Facts, factsSql, oldColumnsOf } from "./claims.js";
+import type { Query } from "./database.js";
 import type { Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { type Half, otherHalves } from "./moves.js";
+import { COMPARISON } from "./other-keys.js";
 import { actionClues, eventsSql, search, textsSql } from "./search.js";
-import type { Found } from "./stored.js";
-
-type Event = Found & Facts;
-/** The triggers of a row can run in another order than its changes. It is then overtaken. */
-export type RowEvent = Event & { readonly at: string | null; readonly isOvertaken: boolean };
-type Direction = "later" | "earlier";
-
-/** Says on which side of this change the row has no person, if it has one on the other side. */
-export function ownerlessSide(kinds: Kinds, event: Facts): Direction | undefined {
-  const [after = null, before = null] = (event.isChange && ownersIn(kinds, event)) || [];
-  if ((after === null) === (before === null)) return undefined;
-  return after === null ? "later" : "earlier";
-}
+import {
+  type Direction,
+  type Event,
+  ownerlessSide,
+  type RowEvent,
+  sideOfHalf,
+  type Trail,
+  tagOn,
+  trailFrom,
+} from "./trails.js";
 
 /**
  * @param keys - The values of the person.
- * @returns For each of these events that has an ownerless side, the events on that side. The change
- * that gives the row to the next person is among them, because it has the row as it was before.
+ * @returns For each of these events that has an ownerless side, the events on that side.
  */
 export async function ownerlessBeside<Own extends Event>(
   { query, slowQuery }: OpenLog,
@@ -33,7 +31,7 @@ export async function ownerlessBeside<Own extends Event>(
   last: number,
   own: readonly Own[],
   keys: readonly string[],
-): Promise<Map<Own, RowEvent[]>> {
+): Promise<Map<Own, Trail>> {
   const halves = new Map<number, Half | undefined>();
   const readHalves = async (events: readonly Event[]): Promise<void> => {
     const ids = events.flatMap(({ id, what }) =>
@@ -44,31 +42,37 @@ export async function ownerlessBeside<Own extends Event>(
   };
   await readHalves(own);
   const borders = own.flatMap((event) => {
-    const side = ownerlessSide(kinds, event) ?? sideOf(event, halves.get(event.id));
+    const side = ownerlessSide(kinds, event) ?? sideOfHalf(event, halves.get(event.id));
     const sides = new Set([...(side === undefined ? [] : [side]), ...ownSides(kinds, event, keys)]);
     return sides.size === 0 ? [] : { event, sides: [...sides] };
   });
   const sql = {
-    columns: `${factsSql(kinds)}, iso(e.at) as at, e.rank is not distinct from -1 as "isOvertaken"`,
+    columns: `${factsSql(kinds)}, iso(e.at) as at, e.rank is not distinct from -1 as "isOvertaken", e.copies,
+      json_build_object('earlier', hashtextextended(e.before::text, 0)::text, 'later', hashtextextended(e.after::text, 0)::text) as states`,
     where: `e.notice is null
       and array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] && array(select json_array_elements_text($3::json))`,
     clues: { tags: textsSql("$3") },
   };
+  const isRekeyed = new Map<number, boolean>();
   const rows = new Map<string, RowEvent[]>();
   // A row gets another tag when its key changes, so each round can lead to more tags.
   for (;;) {
-    const known = halves.size;
-    const beside = new Map(
-      borders.map(({ event, sides }) => [event, sides.flatMap((side) => walk(kinds, rows, halves, event, side))]),
+    const answers = halves.size + isRekeyed.size;
+    const beside = borders.map(({ event, sides }): [Own, Trail] => {
+      const trails = sides.map((side) => trailFrom(kinds, { rows, halves, isRekeyed }, event, side));
+      return [event, { events: trails.flatMap(({ events }) => events), isCut: trails.some(({ isCut }) => isCut) }];
+    });
+    const linked = beside.filter(
+      ([event, { events, isCut }]) => ownerlessSide(kinds, event) || events.length > 0 || isCut,
     );
-    const reached = [...beside].flatMap(([event, others]) => [event, ...others]);
+    const reached = beside.flatMap(([event, { events }]) => [event, ...events]);
     await readHalves(reached);
+    for (const event of linked.flatMap(([border, { events }]) => [border, ...events]))
+      if (event.what === "found" && event.isChange && !isRekeyed.has(event.id))
+        isRekeyed.set(event.id, await hasLostKeys(slowQuery, event));
     const tags = reached.flatMap((event) => [tagsOf(event), halves.get(event.id)?.tag ?? []].flat());
     const fresh = new Map(tags.flatMap((tag) => (rows.has(tag) ? [] : [[tag, [] as RowEvent[]]])));
-    if (fresh.size === 0 && halves.size === known)
-      return new Map(
-        [...beside].filter(([event, others]) => ownerlessSide(kinds, event) !== undefined || others.length > 0),
-      );
+    if (fresh.size === 0 && halves.size + isRekeyed.size === answers) return new Map(linked);
     if (fresh.size === 0) continue;
     for await (const found of search<RowEvent>(query, last, sql, [...fresh.keys()], oldColumnsOf(kinds)))
       for (const event of found) for (const tag of tagsOf(event)) fresh.get(tag)?.push(event);
@@ -86,7 +90,9 @@ export async function currentAmong(
   kinds: Kinds,
   events: readonly Event[],
 ): Promise<Set<number>> {
-  const tags = events.flatMap((event) => (kinds.tables.get(event.tableId ?? 0)?.isWatched && tagAfter(event)) || []);
+  const tags = events.flatMap(
+    (event) => (kinds.tables.get(event.tableId ?? 0)?.isWatched && tagOn("later", event)) || [],
+  );
   if (tags.length === 0) return new Set();
   const rows = await slowQuery<{ id: number }>(
     `with cleared as materialized (
@@ -114,53 +120,12 @@ function ownSides(kinds: Kinds, event: Facts, keys: readonly string[]): Directio
   return (["later", "earlier"] as const).filter((_, index) => keys.some((key) => key === cell.values[index]));
 }
 
-function sideOf({ id }: Event, half: Half | undefined): Direction | undefined {
-  if (half === undefined) return undefined;
-  return half.id > id ? "later" : "earlier";
-}
-
-function walk(
-  kinds: Kinds,
-  rows: ReadonlyMap<string, readonly RowEvent[]>,
-  halves: ReadonlyMap<number, Half | undefined>,
-  border: Event,
-  side: Direction,
-) {
-  const reached = new Map<number, RowEvent>();
-  const open: Event[] = [border];
-  const [ahead, behind] = side === "later" ? [tagAfter, tagBefore] : [tagBefore, tagAfter];
-  for (const event of open) {
-    const half = halves.get(event.id);
-    const isMove = sideOf(event, half) === side;
-    const tag = isMove ? half?.tag : ahead(event);
-    const all = (rows.get(tag ?? "") ?? []).filter(({ tableId }) => tableId === event.tableId);
-    // Without a key, equal rows have the same tag, and the order says nothing.
-    const isOrdered = (event.key ?? []).length > 0 && !all.some(({ isOvertaken }) => isOvertaken);
-    // Without an order, only a recorded change shows that the row has lost its person.
-    if (event === border && !isOrdered && !isMove && ownerlessSide(kinds, border) !== side) continue;
-    const nearest = side === "later" ? all.find(({ id }) => id > event.id) : all.findLast(({ id }) => id < event.id);
-    const neighbours = (isOrdered ? all.filter((each) => each === nearest) : all).filter(
-      (each) => behind(each) === tag,
-    );
-    for (const next of isMove ? all.filter(({ id }) => id === half?.id) : neighbours) {
-      if (next.id === border.id || reached.has(next.id)) continue;
-      const isOwnerless = ownersIn(kinds, next)?.every((owner) => owner === null) === true;
-      if (isOwnerless) open.push(next);
-      if (isOwnerless || (side === "later" && ownerlessSide(kinds, next) === "earlier")) reached.set(next.id, next);
-    }
-  }
-  return [...reached.values()];
+/** Whether the comparison of this event has found a row missing, as it does after new keys. */
+async function hasLostKeys(slowQuery: Query, { id, tableId }: Event): Promise<boolean> {
+  const sql = `select from (${COMPARISON}) as e where copies < 0 limit 1`;
+  return (await slowQuery(sql, id, tableId)).length > 0;
 }
 
 function tagsOf({ tags }: Facts): string[] {
   return [...new Set(tags)].filter((tag) => tag !== null);
-}
-
-/** A comparison gives its events only one tag. */
-function tagBefore({ what, tags: [from, to] }: Facts): string | null {
-  return what === "insert" ? null : (from ?? to ?? null);
-}
-
-function tagAfter({ tags: [, to] }: Facts): string | null {
-  return to ?? null;
 }

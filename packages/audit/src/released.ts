@@ -54,6 +54,7 @@ function personPasses(kinds: Kinds, reach: Reach): Pass[] {
   // An erasure can leave a row without its recorded person. Under a later `person`, that event may
   // be unreadable, and so be held, but no clue says so.
   const reset = tables.filter(({ columns }) => columns.some(({ role }) => role === "former"));
+  const cut = tables.filter(({ id }) => reach.cut.has(id));
   return [
     ...unjudged,
     {
@@ -61,7 +62,7 @@ function personPasses(kinds: Kinds, reach: Reach): Pass[] {
       counts: (event) => !isUnjudged(reach, event) && beside.has(event.id),
     },
     {
-      clues: { ...claimClues(kinds, soughtFor(kinds, keys), textsSql("$3")), ...tableClues(reset) },
+      clues: { ...claimClues(kinds, soughtFor(kinds, keys), textsSql("$3")), ...tableClues([...reset, ...cut]) },
       counts: (event) => !isUnjudged(reach, event) && !beside.has(event.id),
     },
   ];

@@ -103,7 +103,7 @@ test.concurrent.for(["", "update orders set note = 'another'"])(
       expect(await left(answer)).toMatchObject([{ table: "public.orders", why: "kept" }]);
     // The second call finds no event of the person, and must not succeed either.
     for (const answer of [{ withoutPerson: "erase" }, {}])
-      await expect(audit.erase("1", answer)).rejects.toThrow(/public.orders: .* may have expired/);
+      await expect(audit.erase("1", answer)).rejects.toThrow(/public.orders: .* may have cut their link/);
     await exported(audit, { table: "orders", key: 21 });
     expect(warnings).toEqual([expect.stringContaining("values of an earlier version")]);
   },

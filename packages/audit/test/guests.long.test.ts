@@ -9,10 +9,10 @@ const migrate = (sql) => `alter table orders alter customer type bigint using ${
 describe.concurrent("a row without a person", () => {
   const { newDatabase, checked, exported, restored, dumpOf } = useServer(true);
 
-  async function newShop(customer) {
+  async function newShop(customer, key = "primary key") {
     const shop =
       await newDatabase(`create table customers (id int primary key); insert into customers values (17), (18);
-      create table orders (id int primary key, customer int references customers on delete set null, street text);
+      create table orders (id int ${key}, customer int references customers on delete set null, street text);
       insert into orders values (1, ${customer}, 'Elm Street'), (2, null, 'Oak Street')`);
     const audit = await shop.open({ tables });
     await audit.baseline();
@@ -69,6 +69,56 @@ describe.concurrent("a row without a person", () => {
     await app.query(remove);
     expect(await leftBy(audit, ALL)).toEqual([]);
     expect(await streetsIn(owner)).toEqual(["Oak"]);
+  });
+
+  const CLAIM = "update orders set customer = 17 where street = 'Elm Street'";
+  const SIDES = [
+    { first: 17, before: "update orders set customer = null", after: "" },
+    { first: null, before: "", after: CLAIM },
+  ];
+  const RETAGGINGS = [
+    "alter table orders alter id type text",
+    "alter table orders alter id type bigint using id + 1",
+    "alter table orders drop id",
+    `create table copy (like orders including all, foreign key (customer) references customers);
+     insert into copy table orders; drop table orders; alter table copy rename to orders`,
+  ];
+
+  test.each(SIDES.flatMap((side) => RETAGGINGS.map((sql) => ({ ...side, sql }))))(
+    "fails an erasure and widens a hold, if it began with $first and lost its tag to $sql",
+    async ({ first, before, sql, after }) => {
+      const { audit, app, owner } = await newShop(first);
+      await app.query(`${before}; ${sql}`);
+      await audit.baseline();
+      await app.query(`${after}; delete from orders`);
+      for (const _ of [1, 2]) expect(await leftBy(audit, ALL)).toContain("lost-link");
+      await audit.hold("case", { person: "17", kind: "customers" });
+      const onReport = ({ tables }) => expect(tables).toEqual([{ table: "public.customers", events: 1 }]);
+      await audit.expire({ before: new Date((await exported(audit)).facts.until), dryRun: true, onReport });
+      await audit.release("case");
+      const others = async () =>
+        (await owner.query("select from sealane_audit.events as e where e::text ~ 'Oak'")).rowCount;
+      const count = await others();
+      expect(new Set(await leftBy(audit, { ...ALL, keep: ["lost-link"] }))).toEqual(new Set(["kept"]));
+      expect(await others()).toBe(count);
+    },
+  );
+
+  test.each(SIDES)("is followed through a rewrite, and a key that it shares for a moment ($first)", async (side) => {
+    const { audit, app, owner } = await newShop(side.first, "primary key deferrable");
+    await app.query(`${side.before}; alter table orders add luck float default random()`);
+    await audit.baseline();
+    await app.query(`update orders set id = id + 1; ${side.after}; delete from orders`);
+    expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([[], ["Oak"]]);
+    const erased = await owner.query("select from sealane_audit.events where depth = 3 and table_name ~ 'orders'");
+    expect(erased.rowCount).toBe(5);
+  });
+
+  test("is not taken for a row without a key that was equal at another time", async () => {
+    const { audit, app, owner } = await newShop(17, "");
+    await app.query(`insert into orders values (1, null, 'Elm Street');
+      update orders set street = 'Ash Street' where id = 1 and customer is null; delete from customers; delete from orders`);
+    expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([[], ["Ash", "Elm", "Oak"]]);
   });
 
   test("keeps only its last version, if the caller has made that anonymous", async () => {
