@@ -47,7 +47,7 @@ export function trailFrom(kinds: Kinds, known: Known, border: Event, side: Direc
   let isCut = false;
   for (const event of open) {
     const isOwnerless = event !== border || ownerlessSide(kinds, border) === side;
-    const step = isOwnerless && mayLeave(known, event) ? undefined : neighbours(known, event, side, isOwnerless);
+    const step = isOwnerless && mayLeave(known, event, side) ? undefined : neighbours(known, event, side, isOwnerless);
     isCut ||= isOwnerless && (step === undefined || (step.length === 0 && isReplaced(kinds, event, side)));
     for (const next of step ?? []) {
       if (next.id === border.id || reached.has(next.id)) continue;
@@ -84,9 +84,14 @@ export function tagOn(side: Direction, { what, tags: [from, to] }: Facts): strin
 }
 
 /** A comparison cannot tell a row with a new tag from one that has come and one that has gone. */
-function mayLeave(known: Known, { id, what, tags: [, to] }: Event): boolean {
-  const copies = known.rows.get(to ?? "")?.find((each) => each.id === id)?.copies ?? 0;
-  return what === "found" && (copies !== 0 || known.isRekeyed.get(id) === true);
+function mayLeave(known: Known, { id, what, tags: [, to] }: Event, side: Direction): boolean {
+  if (what !== "found") return false;
+  const all = known.rows.get(to ?? "") ?? [];
+  const [index, step] = [all.findIndex((each) => each.id === id), side === "later" ? 1 : -1];
+  const [own, next] = [all[index], all[index + step]];
+  // The same row is back if its partition was detached and attached again.
+  const isBack = next?.what === "found" && next.states[side] === own?.states[OPPOSITE[side]];
+  return known.isRekeyed.get(id) === true || (step * (own?.copies ?? 0) < 0 && !isBack);
 }
 
 /** Whether the table was rebuilt on this side of the row's first or last event. */
@@ -113,7 +118,7 @@ function neighbours(known: Known, event: Event, side: Direction, isOwnerless: bo
   const ahead =
     side === "later" ? all.filter(({ id }) => id > event.id) : all.filter(({ id }) => id < event.id).reverse();
   // A row that was written before a comparison gets its new tag only afterwards.
-  if (side === "earlier" && ahead.length === 0 && all.some((each) => mayLeave(known, each))) return undefined;
+  if (side === "earlier" && ahead.length === 0 && all.some((each) => mayLeave(known, each, side))) return undefined;
   const hasKey = (event.key ?? []).length > 0;
   if (hasKey && isShared(all, tag)) {
     const state = all.find(({ id }) => id === event.id)?.states[side];

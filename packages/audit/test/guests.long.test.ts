@@ -114,6 +114,21 @@ describe.concurrent("a row without a person", () => {
     expect(erased.rowCount).toBe(5);
   });
 
+  test("is followed through a time in which its partition was detached", async () => {
+    const { audit, app, owner, open } = await newShop(null);
+    await app.query(`create table parcels (like orders including all, foreign key (customer) references customers)
+      partition by list (id); create table part partition of parcels default`);
+    await open({ tables: { parcels: tables.orders } });
+    await app.query("insert into parcels values (1, 17, 'Ash Street'); update parcels set customer = null");
+    for (const change of ["detach partition part", "attach partition part default"]) {
+      await audit.baseline();
+      await app.query(`alter table parcels ${change}`);
+    }
+    await audit.baseline();
+    await app.query("delete from parcels");
+    expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([[], ["Elm", "Oak"]]);
+  });
+
   test("is not taken for a row without a key that was equal at another time", async () => {
     const { audit, app, owner } = await newShop(17, "");
     await app.query(`insert into orders values (1, null, 'Elm Street');
