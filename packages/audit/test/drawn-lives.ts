@@ -20,6 +20,7 @@ class Life {
   holds = new Map();
   /** The keys of all events that have lost content. */
   gone = new Map();
+  expired = new Set();
   /** The events that were not yet a person's when the change of that person's key was erased. */
   unlinked = new Set();
   moveBy = 2;
@@ -176,6 +177,7 @@ class Life {
     const trial = await this.changes(() => this.audit.expire({ before, dryRun: true }));
     const { result, removed } = await this.changes(() => this.audit.expire({ before }));
     expect([trial.result, trial.removed, removed.length]).toEqual([result, [], result.expired]);
+    for (const { key } of removed) this.expired.add(key);
   }
 
   async dump() {
@@ -193,7 +195,17 @@ class Life {
     this.settings = structuredClone(settings);
     this.database = await this.server.restored(path);
     this.audit = await this.open({ restored: {} });
-    for (const { key, text } of await this.events()) expect(text).toBe(this.gone.get(key) ?? text);
+    for (const { key, table, text, row } of await this.events()) {
+      if (text === (this.gone.get(key) ?? text)) continue;
+      // Only an expired version may be back, and only if the restored table has that row.
+      const sql = `select from ${table} where starts_with($1, '{' || id || ',') and strpos($1, mark || '\\"') > 0`;
+      const isCurrent = (await this.database.owner.query(sql, [row])).rowCount > 0;
+      expect({ text, isCurrent, hasExpired: this.expired.has(key) }).toEqual({
+        text: row,
+        isCurrent: true,
+        hasExpired: true,
+      });
+    }
     const undone = this.audit.restored.undone ?? [];
     if (names.length + tables.length > 0) {
       const { removed } = await this.changes(async () => {
@@ -231,7 +243,10 @@ class Life {
     const removed = before
       .filter(({ key, whole }) => now.get(key)?.whole !== whole)
       .map((event) => ({ ...event, rowNow: now.get(event.key).row }));
-    for (const { key } of removed) this.gone.set(key, now.get(key).text);
+    for (const { key } of removed) {
+      this.gone.set(key, now.get(key).text);
+      this.expired.delete(key);
+    }
     for (const { table, people, id, settings } of this.holds.values()) {
       const isOfPerson = (event) =>
         [settings, this.settings].some(
