@@ -41,16 +41,17 @@ export async function ownerlessBeside<Own extends Event>(
     for (const id of ids) halves.set(id, found?.get(id));
   };
   await readHalves(own);
+  const loose = looseEnds(kinds, own, keys);
   const borders = own.flatMap((event) => {
     const side = ownerlessSide(kinds, event) ?? sideOfHalf(event, halves.get(event.id));
-    const sides = new Set([...(side === undefined ? [] : [side]), ...ownSides(kinds, event, keys)]);
+    const sides = new Set([...(side === undefined ? [] : [side]), ...(loose.get(event.id) ?? [])]);
     return sides.size === 0 ? [] : { event, sides: [...sides] };
   });
+  const wanted = "select decode(json_array_elements_text($3::json), 'hex')";
   const sql = {
     columns: `${factsSql(kinds)}, iso(e.at) as at, e.rank is not distinct from -1 as "isOvertaken", e.copies,
       json_build_object('earlier', hashtextextended(e.before::text, 0)::text, 'later', hashtextextended(e.after::text, 0)::text) as states`,
-    where: `e.notice is null
-      and array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] && array(select json_array_elements_text($3::json))`,
+    where: `e.notice is null and (e.from_tag in (${wanted}) or e.to_tag in (${wanted}))`,
     clues: { tags: textsSql("$3") },
   };
   const isRekeyed = new Map<number, boolean>();
@@ -110,9 +111,23 @@ export async function currentAmong(
 }
 
 /**
- * The sides on which the row is this person's. Its neighbour can still have no person, because a
- * migration leaves no event for a row that is written again before the comparison.
+ * For the id of each event, the sides on which its row is this person's, and no other of these
+ * events continues it. The row may have no person there, because a migration leaves no event for a
+ * row that is written again before the comparison.
  */
+function looseEnds(kinds: Kinds, own: readonly Event[], keys: readonly string[]): Map<number, Set<Direction>> {
+  const loose = new Map<number, Set<Direction>>();
+  const latest = new Map<string, Set<Direction>>();
+  for (const event of own.toSorted((a, b) => a.id - b.id)) {
+    const sides = new Set(ownSides(kinds, event, keys));
+    const previous = latest.get(`${event.tableId} ${tagOn("earlier", event)}`);
+    if (sides.has("earlier") && previous?.delete("later")) sides.delete("earlier");
+    latest.set(`${event.tableId} ${tagOn("later", event)}`, sides);
+    loose.set(event.id, sides);
+  }
+  return loose;
+}
+
 function ownSides(kinds: Kinds, event: Facts, keys: readonly string[]): Direction[] {
   const cell = cellsIn(kinds, event).find(({ column }) => column.role === "person");
   // If the tag covers the person, all events with that tag have the same one.
