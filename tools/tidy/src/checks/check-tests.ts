@@ -12,7 +12,8 @@ const TEMPLATE = "apps/create/template/";
 const READS_SETTING =
   /(?:(?:process|import\.meta)\.env(?:\.|\[["'])|import \{[^}]*\b(?=env\b[^}]*\} from "node:process"))(\w+)|\{([^{}]+)\} = process\.env/g;
 /** These say where something is, or which cases to try. None says how many. */
-const SETTINGS = /^(PATH|NODE_OPTIONS|FAULT|MACHINE|BANK_API_KEY|X|SEALANE_(SEED|SHOTS|SCREENSHOTS))$/;
+const SETTINGS =
+  /^(PATH|NODE_OPTIONS|DOWNLOAD_CA_CERTS|FAULT|MACHINE|BANK_API_KEY|X|SEALANE_(SEED|SHOTS|SCREENSHOTS))$/;
 
 /**
  * Finds test files that no command runs.
