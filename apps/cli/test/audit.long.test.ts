@@ -182,6 +182,11 @@ describe("sealane audit", () => {
     await psql("-c", "update invoices set customer = 30 where id = 3; delete from invoices where id = 3");
     expect(await audit(1, "erase", "30")).toMatch(/^not complete: [\s\S]*See --without-person/);
     expect(await audit(0, "erase", "30", "--without-person", "erase")).toMatch(/^erased 2 events/);
+    await psql("-c", "insert into customers values (40), (41); insert into invoices values (4, 41, 1)");
+    await psql("-c", "update invoices set customer = null where id = 4");
+    await exported(0, ["--table", "invoices", "--at", "now"]);
+    await audit(0, "expire", "--before", "now");
+    expect(await audit(1, "erase", "40")).toContain("need not erase again. For the next person, say --keep lost-link");
     expect(await audit(0, "detach", "--all", "--dry-run")).toBe("would detach: public.customers, public.invoices");
     expect(await audit(0, "detach", "--all")).toBe("detached: public.customers, public.invoices");
 

@@ -1,7 +1,8 @@
 /** Names the events that may be a person's, although they do not have the value that is erased. */
 import { type Changed, nameChangedKeys, nameNewKeys } from "./changed-keys.js";
 import type { Choice } from "./choose.js";
-import { type Claim, type Facts, ownersIn } from "./claims.js";
+import { type Claim, type Facts, hasPassed, ownersIn } from "./claims.js";
+import { currentAmong, unsettledAmong } from "./current-rows.js";
 import { tablesWithCutLinks } from "./cut-links.js";
 import { nameIndirect, readUnjudged } from "./indirect.js";
 import type { Kind, Kinds } from "./kinds.js";
@@ -9,12 +10,12 @@ import type { Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
 import { findMatches, type Match, type Unreadable } from "./matches.js";
 import { readLinks } from "./other-keys.js";
-import { currentAmong, ownerlessBeside } from "./ownerless.js";
+import { ownerlessBeside } from "./ownerless.js";
 import { readReferences } from "./references.js";
 import { nameReferred } from "./referred.js";
 import { nameReferring } from "./referring.js";
 import type { Found } from "./stored.js";
-import { ownerlessSide } from "./trails.js";
+import { ownerlessSide } from "./stretches.js";
 import { nameUnlinked } from "./unlinked.js";
 import { nameUnreadable, underFormerKeys } from "./unreadable.js";
 import { isSerious, judgeFor, verdictOn } from "./verdicts.js";
@@ -44,7 +45,13 @@ export async function nameDoubts(
   const underOtherValues = await nameOtherValues(log, kinds, findings, answers, left);
   const earlier = await nameEarlierEvents(log, kinds, findings, left);
   const ownerless = await decideOwnerless(log, kinds, findings, answers, left);
-  const leads = [...underOtherValues, ...earlier, ...(await nameOtherTables(log, kinds, findings, answers, left))];
+  const unsettled = await nameUnsettled(log, kinds, findings, left);
+  const leads = [
+    ...underOtherValues,
+    ...earlier,
+    ...unsettled,
+    ...(await nameOtherTables(log, kinds, findings, answers, left)),
+  ];
   // An event without a claim is found only through the other events of its row.
   return leads.some(({ claims }) => claims.length === 0) ? [...leads, ...ownerless] : leads;
 }
@@ -127,7 +134,9 @@ async function decideOwnerless(
       for (const { tableId } of [border, ...others]) left.add(doubt, tableId);
     } else {
       if (isCut) left.add("lost-link", border.tableId, undefined, 0);
-      if (hasRowLeft && !isUndeleted(border)) chosen.set(border, own);
+      // The new row of such an event may be a stranger's.
+      const isMixed = isCut && border.what === "found";
+      if (hasRowLeft && !isUndeleted(border) && !isMixed) chosen.set(border, own);
       for (const event of others) {
         const heir = heirOf(event);
         chosen.set({ ...event, claims: [] }, { ...own, ...((heir !== null || isUndeleted(event)) && { heir }) });
@@ -136,6 +145,14 @@ async function decideOwnerless(
     }
   }
   return [...chosen.keys()].filter((event) => beside.has(event) || event.claims.length === 0);
+}
+
+/** The next comparison needs the last version of a row, to show a change of its person or key. */
+async function nameUnsettled(log: OpenLog, kinds: Kinds, { chosen }: Findings, left: Leftovers): Promise<Match[]> {
+  const own = [...chosen].flatMap(([event, claim]) => (hasPassed(claim) ? [] : event));
+  const leads = await unsettledAmong(log, kinds, own);
+  for (const { tableId } of leads) left.add("unsettled", tableId, undefined, 0);
+  return leads;
 }
 
 /** Other tables may refer to the person's rows, and those rows may refer to other tables. */

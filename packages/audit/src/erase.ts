@@ -88,7 +88,7 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   options.onReport?.({ kind, erased: tally.sum, tables: tally.counts, left: left.all, isComplete: open.length === 0 });
   if (open.length === 0) return tally.sum;
   const reasons = open.map(({ table, advice }) => `${table ?? "The log"}: ${advice}`).join(". ");
-  const done = `${options.dryRun === true ? "would erase" : "has erased"} ${tally.sum} events`;
+  const done = `${options.dryRun === true ? "would erase" : "has erased"} ${tally.sum} event${tally.sum === 1 ? "" : "s"}`;
   throw new AuditError("incomplete", `the log ${done}, but others may be this person's. ${safeText(reasons)}`);
 }
 

@@ -33,7 +33,7 @@ const REASONS = {
   ],
   "lost-link": [
     true,
-    "the log has rows of this table without a person, and an expiry, a restore or a migration may have cut their link to this one. Only an expiry after their deletion removes them",
+    "the log has rows of this table without a person, and an expiry, a restore, a migration or an equal row may have cut their link to this one. Only an expiry after their deletion removes them",
   ],
   "unknown-kind": [
     true,
@@ -63,6 +63,10 @@ const REASONS = {
   indirect: [true, 'the table refers to rows of such persons, and has no "person". Set it, if need be to null'],
   disputed: [true, 'an earlier and the current setting of "person" give them to different persons'],
   unreadable: [true, "they have no person, and their rows do not show one. Only expiry removes them"],
+  unsettled: [
+    true,
+    "a migration or a gap may have changed rows of this person, and the log could not compare the table since. Deal with what a check says about it, and erase again",
+  ],
   uncommitted: [true, "a transaction that has made events is still open. Erase again when it has ended"],
 } as const;
 

@@ -8,18 +8,10 @@ import type { Query } from "./database.js";
 import type { Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
 import { type Half, otherHalves } from "./moves.js";
-import { COMPARISON } from "./other-keys.js";
-import { actionClues, eventsSql, search, textsSql } from "./search.js";
-import {
-  type Direction,
-  type Event,
-  ownerlessSide,
-  type RowEvent,
-  sideOfHalf,
-  type Trail,
-  tagOn,
-  trailFrom,
-} from "./trails.js";
+import { breaksAmong, withOwnerlessTwin } from "./seams.js";
+import { search, textsSql } from "./search.js";
+import { type Known, ownerlessSide, type Stretch, sideOfHalf, stretchFrom } from "./stretches.js";
+import { DIRECTIONS, type Direction, type Event, type RowEvent, TagEvents } from "./tag-events.js";
 
 /**
  * @param keys - The values of the person.
@@ -31,7 +23,7 @@ export async function ownerlessBeside<Own extends Event>(
   last: number,
   own: readonly Own[],
   keys: readonly string[],
-): Promise<Map<Own, Trail>> {
+): Promise<Map<Own, Stretch>> {
   const halves = new Map<number, Half | undefined>();
   const readHalves = async (events: readonly Event[]): Promise<void> => {
     const ids = events.flatMap(({ id, what }) =>
@@ -41,12 +33,40 @@ export async function ownerlessBeside<Own extends Event>(
     for (const id of ids) halves.set(id, found?.get(id));
   };
   await readHalves(own);
-  const loose = looseEnds(kinds, own, keys);
-  const borders = own.flatMap((event) => {
+  const twinned = await withOwnerlessTwin(slowQuery, kinds, own);
+  let borders = own.flatMap((event) => {
     const side = ownerlessSide(kinds, event) ?? sideOfHalf(event, halves.get(event.id));
-    const sides = new Set([...(side === undefined ? [] : [side]), ...(loose.get(event.id) ?? [])]);
-    return sides.size === 0 ? [] : { event, sides: [...sides] };
+    const sides = new Set([side ?? [], ownSides(kinds, event, keys)].flat());
+    return sides.size === 0 && !twinned.has(event.id) ? [] : { event, sides: [...sides] };
   });
+  const tags = new Map<string, ReadonlyMap<number | null, TagEvents>>();
+  const known = { tags, halves, breaks: new Set<number>(), own: new Set(own.map(({ id }) => id)) };
+  // A row gets another tag when its key changes, so each round can lead to more tags.
+  for (let fresh: Event[] = borders.map(({ event }) => event); ; ) {
+    await readHalves(fresh);
+    const wanted = fresh.flatMap((event) => [tagsOf(event), halves.get(event.id)?.tag ?? []].flat());
+    const unread = [...new Set(wanted)].filter((tag) => !tags.has(tag));
+    const read = unread.length === 0 ? [] : [...(await readTags(query, kinds, last, unread))];
+    for (const [tag, tables] of read) tags.set(tag, tables);
+    const seams = read.flatMap(([, tables]) => [...tables.values()].flatMap((events) => events.seams));
+    for (const id of await breaksAmong(slowQuery, kinds, seams)) known.breaks.add(id);
+
+    const beside = new Map<Own, Stretch>();
+    for (const { event, sides } of borders) {
+      const stretches = sides.map((side) => stretchFrom(kinds, known, event, side));
+      const events = stretches.flatMap((each) => each.events);
+      const isCut = twinned.has(event.id) || stretches.some((each) => each.isCut);
+      if (ownerlessSide(kinds, event) || events.length > 0 || isCut) beside.set(event, { events, isCut });
+    }
+    borders = borders.filter(({ event }) => beside.has(event));
+    fresh = [...new Set([...beside.values()].flatMap(({ events }) => events.filter(({ id }) => !known.own.has(id))))];
+    if (fresh.length === 0) return beside;
+    for (const { id } of fresh) known.own.add(id);
+  }
+}
+
+/** Each of these tags is in the result. */
+async function readTags(query: Query, kinds: Kinds, last: number, tags: readonly string[]): Promise<Known["tags"]> {
   const wanted = "select decode(json_array_elements_text($3::json), 'hex')";
   const sql = {
     columns: `${factsSql(kinds)}, iso(e.at) as at, e.rank is not distinct from -1 as "isOvertaken", e.copies,
@@ -54,91 +74,28 @@ export async function ownerlessBeside<Own extends Event>(
     where: `e.notice is null and (e.from_tag in (${wanted}) or e.to_tag in (${wanted}))`,
     clues: { tags: textsSql("$3") },
   };
-  const isRekeyed = new Map<number, boolean>();
-  const rows = new Map<string, RowEvent[]>();
-  // A row gets another tag when its key changes, so each round can lead to more tags.
-  for (;;) {
-    const answers = halves.size + isRekeyed.size;
-    const beside = borders.map(({ event, sides }): [Own, Trail] => {
-      const trails = sides.map((side) => trailFrom(kinds, { rows, halves, isRekeyed }, event, side));
-      return [event, { events: trails.flatMap(({ events }) => events), isCut: trails.some(({ isCut }) => isCut) }];
-    });
-    const linked = beside.filter(
-      ([event, { events, isCut }]) => ownerlessSide(kinds, event) || events.length > 0 || isCut,
-    );
-    const reached = beside.flatMap(([event, { events }]) => [event, ...events]);
-    await readHalves(reached);
-    for (const event of linked.flatMap(([border, { events }]) => [border, ...events]))
-      if (event.what === "found" && event.isChange && !isRekeyed.has(event.id))
-        isRekeyed.set(event.id, await hasLostKeys(slowQuery, event));
-    const tags = reached.flatMap((event) => [tagsOf(event), halves.get(event.id)?.tag ?? []].flat());
-    const fresh = new Map(tags.flatMap((tag) => (rows.has(tag) ? [] : [[tag, [] as RowEvent[]]])));
-    if (fresh.size === 0 && halves.size + isRekeyed.size === answers) return new Map(linked);
-    if (fresh.size === 0) continue;
-    for await (const found of search<RowEvent>(query, last, sql, [...fresh.keys()], oldColumnsOf(kinds)))
-      for (const event of found) for (const tag of tagsOf(event)) fresh.get(tag)?.push(event);
-    for (const [tag, events] of fresh)
-      rows.set(
-        tag,
-        events.sort((a, b) => a.id - b.id),
-      );
-  }
+  const byTag = new Map(tags.map((tag): [string, RowEvent[]] => [tag, []]));
+  for await (const found of search<RowEvent>(query, last, sql, tags, oldColumnsOf(kinds)))
+    for (const event of found) for (const tag of tagsOf(event)) byTag.get(tag)?.push(event);
+  return new Map([...byTag].map(([tag, events]) => [tag, byTable(tag, events)]));
 }
 
-/** @returns The ids of those events that have a row which its table still has, by the log. */
-export async function currentAmong(
-  { slowQuery }: OpenLog,
-  kinds: Kinds,
-  events: readonly Event[],
-): Promise<Set<number>> {
-  const tags = events.flatMap(
-    (event) => (kinds.tables.get(event.tableId ?? 0)?.isWatched && tagOn("later", event)) || [],
-  );
-  if (tags.length === 0) return new Set();
-  const rows = await slowQuery<{ id: number }>(
-    `with cleared as materialized (
-       select table_id, max(id) as top from ${eventsSql(actionClues("truncate"))} as e where what = 'truncate' and copies = 0 group by 1
-     )
-     select (array_agg(e.id order by coalesce(rank, e.id) desc, e.id desc) filter (where tag = to_tag))[1] as id
-     from ${eventsSql({ tags: textsSql("$1") })} as e left join cleared using (table_id),
-       lateral (values (from_tag, -1), (to_tag, coalesce(copies, 1))) as move (tag, n)
-     where encode(tag, 'hex') in (select json_array_elements_text($1::json))
-       and e.id > greatest(top, (select floor from tables where id = table_id))
-     group by table_id, tag having sum(n) > 0`,
-    tags,
-  );
-  return new Set(rows.map(({ id }) => id));
+/** A table that has replaced another has the same tags. */
+function byTable(tag: string, events: readonly RowEvent[]): Map<number | null, TagEvents> {
+  const eventsOf = (id: number | null): RowEvent[] => events.filter(({ tableId }) => tableId === id);
+  const ids = new Set(events.map(({ tableId }) => tableId));
+  return new Map([...ids].map((id) => [id, new TagEvents(tag, eventsOf(id))]));
 }
 
 /**
- * For the id of each event, the sides on which its row is this person's, and no other of these
- * events continues it. The row may have no person there, because a migration leaves no event for a
- * row that is written again before the comparison.
+ * The sides on which the row is this person's. The next event there may still have no person,
+ * because a migration leaves no event for a row that is written again before the comparison.
  */
-function looseEnds(kinds: Kinds, own: readonly Event[], keys: readonly string[]): Map<number, Set<Direction>> {
-  const loose = new Map<number, Set<Direction>>();
-  const latest = new Map<string, Set<Direction>>();
-  for (const event of own.toSorted((a, b) => a.id - b.id)) {
-    const sides = new Set(ownSides(kinds, event, keys));
-    const previous = latest.get(`${event.tableId} ${tagOn("earlier", event)}`);
-    if (sides.has("earlier") && previous?.delete("later")) sides.delete("earlier");
-    latest.set(`${event.tableId} ${tagOn("later", event)}`, sides);
-    loose.set(event.id, sides);
-  }
-  return loose;
-}
-
 function ownSides(kinds: Kinds, event: Facts, keys: readonly string[]): Direction[] {
   const cell = cellsIn(kinds, event).find(({ column }) => column.role === "person");
   // If the tag covers the person, all events with that tag have the same one.
   if (cell === undefined || !event.key?.length || event.key.includes(cell.column.slot)) return [];
-  return (["later", "earlier"] as const).filter((_, index) => keys.some((key) => key === cell.values[index]));
-}
-
-/** Whether the comparison of this event has found a row missing, as it does after new keys. */
-async function hasLostKeys(slowQuery: Query, { id, tableId }: Event): Promise<boolean> {
-  const sql = `select from (${COMPARISON}) as e where copies < 0 limit 1`;
-  return (await slowQuery(sql, id, tableId)).length > 0;
+  return DIRECTIONS.filter((_, index) => keys.some((key) => key === cell.values[index]));
 }
 
 function tagsOf({ tags }: Facts): string[] {

@@ -79,6 +79,9 @@ describe.concurrent("a row without a person", () => {
   const RETAGGINGS = [
     "alter table orders alter id type text",
     "alter table orders alter id type bigint using id + 1",
+    "alter table orders alter id type int using 3 - id",
+    "alter table orders alter id type int using 3 - id; update orders set street = street",
+    "alter table orders alter id type int using id + 5; insert into orders values (1, null, 'Oak Street')",
     "alter table orders drop id",
     `create table copy (like orders including all, foreign key (customer) references customers);
      insert into copy table orders; drop table orders; alter table copy rename to orders`,
@@ -134,6 +137,64 @@ describe.concurrent("a row without a person", () => {
     await app.query(`insert into orders values (1, null, 'Elm Street');
       update orders set street = 'Ash Street' where id = 1 and customer is null; delete from customers; delete from orders`);
     expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([[], ["Ash", "Elm", "Oak"]]);
+  });
+
+  test.each([
+    ["(1, null, 'Elm Street')", ["lost-link"], ["Ash", "Elm", "Oak"]],
+    ["(1, 17, 'Elm Street')", [], ["Oak"]],
+  ])("is followed among equal rows only if all are the person's (%s)", async (twin, left, streets) => {
+    const { audit, app, owner } = await newShop(17, "");
+    await app.query(`insert into orders values ${twin}; delete from customers;
+      update orders set street = 'Ash Street' where id = 1; delete from orders`);
+    expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([left, streets]);
+  });
+
+  test("is found if migrations hide both ends of that time", async () => {
+    const { audit, app, owner } = await newShop(17);
+    await app.query(`${migrate("null")}; update orders set street = 'Ash Street' where id = 1;
+      ${migrate("case id when 1 then 17 end")}; delete from orders`);
+    expect(await leftBy(audit)).toEqual(["ownerless"]);
+    expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([[], ["Oak"]]);
+  });
+
+  test.each([
+    ["primary key", `${migrate("null")}, alter id type text`, ["lost-link"]],
+    ["", migrate("null"), ["lost-link"]],
+    ["primary key", "alter table orders alter id type text", []],
+  ])("is named only if it has lost its person with its tag (%s, %s)", async (key, sql, left) => {
+    const { audit, app } = await newShop(17, key);
+    await app.query(sql);
+    expect(await leftBy(audit, ALL)).toEqual(left);
+  });
+
+  test("is followed through new types that print its values in another way", async () => {
+    const { audit, app, owner } = await newShop(17);
+    await app.query(`alter table orders add price int, add zip int, add paid timestamp;
+      update orders set customer = null, price = 5, zip = 8000, paid = now();
+      alter table orders alter price type numeric(9, 2), alter zip type text, alter paid type timestamptz using paid at time zone 'UTC'`);
+    await audit.baseline();
+    await app.query("delete from orders");
+    expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([[], ["Oak"]]);
+  });
+
+  test("keeps its link until the gap is acknowledged in which it has lost its person", async () => {
+    const { audit, app, owner } = await newShop(17);
+    await owner.query(`set session_replication_role = replica; drop event trigger if exists sealane_audit;
+      alter table orders disable trigger user; update orders set customer = null; reset session_replication_role`);
+    expect([await leftBy(audit, ALL), await leftBy(audit, ALL, "18")]).toEqual([["unsettled", "lead"], []]);
+    await audit.acknowledge(["gap"]);
+    await app.query("delete from orders");
+    expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([[], ["Oak"]]);
+  });
+
+  test("keeps its link while a lock prevents the comparison after a migration", async () => {
+    const { audit, app, open } = await newShop(17);
+    const impatient = await open({ tables, databaseTimeoutMs: 10_000 });
+    await app.query(migrate("null"));
+    await app.query("begin; lock orders");
+    expect(await leftBy(impatient, ALL)).toEqual(["unsettled", "lead"]);
+    await app.query("commit");
+    expect(await leftBy(audit, ALL)).toEqual(["undeleted"]);
   });
 
   test("keeps only its last version, if the caller has made that anonymous", async () => {

@@ -14,6 +14,8 @@ const SHORT_DAYS = 28;
 const DAY_MS = 86_400_000;
 const ANSWER_MS_MAX = 300_000;
 const ANSWER_CHARS_MAX = 100;
+/** For these reasons, an erasure keeps events of the person for the next call. */
+const LEADING: readonly Left["why"][] = ["lead", "ownerless", "undeleted", "lost-link"];
 
 export async function erasePerson(
   io: Io,
@@ -66,17 +68,20 @@ function erasureLines({ kind, erased, tables, left, isComplete }: Erasure, dryRu
   const others = left.reduce((sum, { events }) => sum + events, 0);
   const amount = left.some(({ events }) => events === 0) ? "other events" : counted(others, "other event");
   const rest = left.length === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${amount}`;
+  const hasMore = dryRun || left.some(({ why, events }) => LEADING.includes(why) && events > 0);
   const leftLines = left.flatMap((each) => {
     const [what] = each.events === 0 ? [`  ${each.table ?? "the log"}`] : countLines([each]);
-    return [`${what} ${each.mayBeOwn ? "NOT ERASED" : "left"}`, `    ${each.advice}${hintFor(each.why)}`];
+    return [`${what} ${each.mayBeOwn ? "NOT ERASED" : "left"}`, `    ${each.advice}${hintFor(each.why, hasMore)}`];
   });
   const headline = isComplete ? `${done}${rest}` : `not complete: ${done}`;
   return [headline, ...(dryRun || left.length > 0 ? countLines(tables) : []), ...leftLines].map(visibleText);
 }
 
-function hintFor(why: Left["why"]): string {
+/** @param hasMore - Whether another call would find events to erase. */
+function hintFor(why: Left["why"], hasMore: boolean): string {
   if (why === "ownerless") return ". See --without-person";
-  return KEEPABLE.includes(why) ? `. To leave them, say --keep ${why}` : "";
+  if (!KEEPABLE.includes(why)) return "";
+  return `. To leave them, ${hasMore ? "say" : "you need not erase again. For the next person, say"} --keep ${why}`;
 }
 
 export async function expireEvents(
