@@ -3,7 +3,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { safeText } from "@sealane/wire";
 import { chooseKind, refusal } from "./choose.js";
-import { type Claim, hasPassed } from "./claims.js";
+import { type Claim, hasPassed, ownersIn } from "./claims.js";
 import { nameDoubts } from "./doubts.js";
 import { AuditError } from "./errors.js";
 import type { Stored } from "./event.js";
@@ -67,11 +67,14 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
 
   const left = new Leftovers(kinds, options.keep ?? []);
   const chosen = new Map<Match, Claim>();
+  const aliased = new Map<Match, string | undefined>();
   for (const match of matches) {
     const verdict = verdictOn(match, judge);
     if (verdict?.why === "erase") chosen.set(match, verdict.claim);
+    else if (verdict?.why === "other-key") aliased.set(match, verdict.detail);
     else if (verdict !== undefined) left.add(verdict.why, match.tableId, verdict.detail, match.times);
   }
+  nameAliased(kinds, aliased, left);
   const leads = await nameDoubts(log, kinds, { person, target, chosen, unreadable, last }, options, left);
   if (!isQuiet) left.add("uncommitted", null, undefined, 0);
 
@@ -104,6 +107,17 @@ export async function tablesWith({ query, slowQuery }: OpenLog, person: string, 
     for (const { table } of await slowQuery<{ table: string }>("select tables_with($1, $2) as table", person, label))
       if (columns.some((column) => column.table === table)) tables.push(table);
   return tables;
+}
+
+/** The advice names the persons of the rows with this key. If it has changed hands, it warns. */
+function nameAliased(kinds: Kinds, aliased: ReadonlyMap<Match, string | undefined>, left: Leftovers): void {
+  const owners = new Map<number | null, Set<string>>();
+  for (const event of aliased.keys())
+    for (const owner of ownersIn(kinds, event) ?? [])
+      if (owner !== null) owners.set(event.tableId, (owners.get(event.tableId) ?? new Set<string>()).add(owner));
+  const warning = "But this key has had several persons, so that value may be a stranger's";
+  for (const [{ tableId }, detail] of aliased)
+    left.add("other-key", tableId, detail, 1, (owners.get(tableId)?.size ?? 0) > 1 ? warning : undefined);
 }
 
 /**

@@ -60,7 +60,10 @@ const REASONS = {
     "a migration or a cascade may have changed the key of the person, but the log cannot prove it. Only if the other value is the same person, erase it too",
   ],
   "no-person": [true, 'they have the value, but no setting says whose they are. Set "person" for the table'],
-  indirect: [true, 'the table refers to rows of such persons, and has no "person". Set it, if need be to null'],
+  indirect: [
+    true,
+    'the table refers to rows of such persons, and has no "person". Set it to that foreign key, or to null if the table has no personal data',
+  ],
   disputed: [true, 'an earlier and the current setting of "person" give them to different persons'],
   unreadable: [true, "they have no person, and their rows do not show one. Only expiry removes them"],
   unsettled: [

@@ -95,8 +95,19 @@ describe.concurrent("other keys", () => {
       delete from news; update users set mail = 'own mail' where id = 1; ${resume}`);
     await shop.open({ tables: { users: { reveal: ["mail"] } } }, "app");
     await audit.baseline();
-    await shop.app.query("insert into news values ('other mail')");
+    await shop.app.query("insert into news values ('other mail'); delete from users where id = 1");
     expect((await erased(audit, "1")).left).toMatchObject([{ why: "hidden-key", events: 2 }]);
+  });
+
+  test("erase warns before it advises the later owner of an order", async () => {
+    const shop = await newDatabase(ITEMS);
+    const audit = await shop.open({ tables: { ...BUYERS, items: { person: "part_of" } } });
+    await audit.baseline();
+    await shop.app.query("update orders set buyer = 2 where id = 10");
+    await erased(audit, "1", { kind: "users" });
+    const advice = async (order) => (await erased(audit, order, { kind: "orders" })).left[0].advice;
+    expect(await advice("10")).toContain(`may be a stranger's ("2 of users")`);
+    expect(await advice("20")).not.toContain("stranger");
   });
 
   test.for([{}, { person: "part_of" }])("a second foreign key to the persons hides no item: %j", async (items) => {

@@ -12,6 +12,7 @@ import { type AuditFlags, countLines, noteOf, requireTyped, withAudit } from "./
 /** No month is shorter, so an age in months never needs a confirmation. */
 const SHORT_DAYS = 28;
 const DAY_MS = 86_400_000;
+const SILENCE_MS_MAX = 10_000;
 const ANSWER_MS_MAX = 300_000;
 const ANSWER_CHARS_MAX = 100;
 /** For these reasons, an erasure keeps events of the person for the next call. */
@@ -42,15 +43,21 @@ export async function erasePerson(
     });
     const [erasure] = reports;
     if (erasure === undefined) throw new TypeError("each erasure has a report");
-    return { erasure, stillIn: await audit.tablesWith(person, kind) };
+    // Somebody may hold a table for long, and the result must not be lost if the user gives up.
+    const lines = erasureLines(erasure, dryRun);
+    if (flags.json !== true && (erasure.erased > 0 || erasure.left.length > 0)) await io.printLine(lines.join("\n"));
+    const note = `sealane: ${lines[0]}. It still searches your tables for this person. One may be large or locked.`;
+    const timer = setTimeout(() => io.warnLine(note), SILENCE_MS_MAX);
+    return { erasure, stillIn: await audit.tablesWith(person, kind).finally(() => clearTimeout(timer)) };
   });
   const { erased, isComplete } = erasure;
   const json = { ok: isComplete && erased > 0, ...(dryRun && { dryRun }), ...erasure, stillIn };
   if (flags.json === true) await io.printLine(JSON.stringify(json));
-  else if (erased > 0 || erasure.left.length > 0) await io.printLine(erasureLines(erasure, dryRun).join("\n"));
   if (stillIn.length > 0) {
     const what = `these tables still have rows of this person: ${visibleText(stillIn.join(", "))}`;
-    const how = dryRun ? "Delete them first" : "The log no longer proves those rows. If you delete them, erase again";
+    const how = dryRun
+      ? "Delete them first"
+      : "The log no longer proves those rows. Each update or delete logs their values again, so erase again after that";
     io.warnLine(`sealane: ${what}. ${how}.`);
   }
   if (!isComplete)
