@@ -142,7 +142,7 @@ function proposedSql(clues: Clues, low: string, high: string): string {
   const { values, tags, lists, lacking } = clues;
   const hashes = [
     ...(values === undefined ? [] : [hashesSql(values)]),
-    ...(tags === undefined ? [] : [`array(select tag_hash(decode(unnest(${tags}), 'hex')))`]),
+    ...(tags === undefined ? [] : [`array(select distinct tag_hash(decode(unnest(${tags}), 'hex')))`]),
   ];
   const sources = [
     `select own.* from unnest(${unindexedSql(clues, low, high)}) as span, numbered(lower(span), upper(span) - 1) as own`,

@@ -33,6 +33,8 @@ interface Span {
   rowsMax: number;
 }
 
+/** Each equal row leads to the events of all others, so the work is the square of their number. */
+const EQUAL_ROWS_MAX = 250;
 const OPPOSITE = { later: "earlier", earlier: "later" } as const;
 const STEP = { later: 1, earlier: -1 } as const;
 export const DIRECTIONS = ["later", "earlier"] as const;
@@ -105,7 +107,8 @@ export class TagEvents {
     if (span === undefined && this.#isShared) return this.#withSameState(id, side);
     // Each of several equal rows can be this one. That does no harm only if all are the person's.
     if (span !== undefined && span.rowsMax > 1) {
-      const areOwn = span.ends[OPPOSITE[side]].every((each) => own.has(each.id));
+      const ends = span.ends[OPPOSITE[side]];
+      const areOwn = ends.length <= EQUAL_ROWS_MAX && ends.every((each) => own.has(each.id));
       return areOwn && (side === "later" || span.rows === 0) ? span.joins[side] : undefined;
     }
     if (this.#unordered !== undefined) return isOwnerless ? this.#unordered[side] : [];

@@ -1,5 +1,6 @@
 /** What `erase` and the release of a hold read in an ordinary shop, as its log grows. */
 import { expect, test } from "vitest";
+import { eventsSql } from "../src/search.js";
 import { erased } from "./reports.js";
 import { useServer } from "./server.js";
 
@@ -53,6 +54,13 @@ async function releasedBy(audit, name: string) {
   return counts;
 }
 
+async function buffersOf(app, owner): Promise<number> {
+  for (const each of [app, owner]) await each.query("select pg_stat_force_next_flush()");
+  const { rows } = await owner.query(`select sum(pg_stat_get_blocks_fetched(oid))::int as count from pg_class
+    where relnamespace::regnamespace::text in ('sealane_audit', 'public')`);
+  return rows[0].count;
+}
+
 test("erase and release do not read the events of other customers", async () => {
   const { app, owner, open } = await newDatabase(SHOP);
   await owner.query("alter system set autovacuum = off");
@@ -60,12 +68,7 @@ test("erase and release do not read the events of other customers", async () => 
   const audit = await open({ tables, database: owner });
   await audit.baseline();
   await app.query(OPENING);
-  async function buffers(): Promise<number> {
-    for (const each of [app, owner]) await each.query("select pg_stat_force_next_flush()");
-    const { rows } = await owner.query(`select sum(pg_stat_get_blocks_fetched(oid))::int as count from pg_class
-      where relnamespace::regnamespace::text in ('sealane_audit', 'public')`);
-    return rows[0].count;
-  }
+  const buffers = () => buffersOf(app, owner);
   /** The first run indexes the newest events. */
   async function measured(job: () => Promise<unknown>) {
     await job();
@@ -124,4 +127,19 @@ test("a table with many changes stays in doubt, and a hidden key is still counte
   expect(await leftBy(audit, "901")).toContain("referred addresses 302");
   await open({ tables: { customers: { person: "id", omit: ["address"] } } });
   expect(await leftBy(audit, "902")).toEqual(["hidden-key addresses 549"]);
+});
+
+test("the index is asked once for a tag that many events give", async () => {
+  const { app, owner, open } = await newDatabase(SHOP);
+  const audit = await open({ tables, database: owner });
+  await app.query(OPENING);
+  await leftBy(audit, "3", { kind: "staff" });
+  await owner.query("set search_path = sealane_audit");
+  async function cost(times: number): Promise<number> {
+    const before = await buffersOf(app, owner);
+    await owner.query(`select from ${eventsSql({ tags: `array_fill(md5(''), '{${times}}')` })} as e`);
+    return (await buffersOf(app, owner)) - before;
+  }
+  const once = await cost(1);
+  expect(await cost(5_000)).toBeLessThan(once + 1_000);
 });
