@@ -1,4 +1,4 @@
-/** A follower fills a table of PGlite. `follow.long.test.ts` has a real server and real kills. */
+/** A follower fills a table of PGlite. The deep part `followers` has a real server and kills. */
 import { PGlite } from "@electric-sql/pglite";
 import { Decimal } from "@sealane/client";
 import { type Database, followToTable, type TableOptions } from "@sealane/client/follow";
