@@ -1,11 +1,12 @@
 /** Finds the tables in which an expiry or a restore may have cut a row's link to its person. */
 import { DEPTH } from "@sealane/receipt/audit";
 import type { Query } from "./database.js";
-import type { Kind, Kinds, Table } from "./kinds.js";
+import { type Kind, type Kinds, personColumn, type Table } from "./kinds.js";
 import { COUNTED_EVENTS_MAX } from "./left.js";
 import { isOfKind } from "./references.js";
 import { actionTerms, eventsSql, personlessClues, someEventsSql, someListedSql } from "./search.js";
 import { DISOWNING } from "./sql/indexing.js";
+import { type Rebuild, readTimelines } from "./timelines.js";
 
 /** The index must be up to date. A table with too many events to look at is always among them. */
 export async function tablesWithCutLinks(query: Query, kinds: Kinds, meant: readonly Kind[]): Promise<number[]> {
@@ -14,12 +15,13 @@ export async function tablesWithCutLinks(query: Query, kinds: Kinds, meant: read
     `select exists (select from ${noticesSql("expire")} and notice not like '%"isErasure": true%') as "hasExpiry",
        (select min(id) from ${noticesSql("restore")} and notice not like '%"events": []%') as "lossId"`,
   );
+  const timelines = hasExpiry ? await readTimelines(query, kinds) : undefined;
   const ids: number[] = [];
   for (const table of kinds.tables.values()) {
-    const column = table.columns.find(({ role }) => role === "person");
+    const column = personColumn(table);
     if (column === undefined || !meant.some((kind) => isOfKind(kinds, column, kind))) continue;
     const signs = [
-      ...(hasExpiry ? [afterExpirySql(table, column.slot)] : []),
+      ...(timelines ? [afterExpirySql(table, column.slot, timelines.get(table.id)?.origin)] : []),
       ...(lossId === null ? [] : [afterLossSql(table, column.slot, lossId)]),
     ];
     if (signs.length > 0 && (await query(`(${signs.join(") union all (")})`)).length > 0) ids.push(table.id);
@@ -31,10 +33,11 @@ export async function tablesWithCutLinks(query: Query, kinds: Kinds, meant: read
  * An expiry keeps the last version of a row, but not whose it was before. So the table has an event
  * with a row, but with neither a person nor its last layer.
  */
-function afterExpirySql(table: Table, slot: number): string {
-  // The first version of a row has had no earlier person. But a move to a partition inserts too.
-  const isFirst = `what = 'baseline' or what = 'insert'
-    and exists (select from tables as t join pg_class on oid = relation_of(t) where t.id = ${table.id} and relkind = 'r')`;
+function afterExpirySql(table: Table, slot: number, origin: Rebuild | undefined): string {
+  // The first version of a row has had no earlier person. But a rebuild copies rows, and a move to
+  // a partition inserts too.
+  const isFirst = `id > ${origin?.end ?? 0} and (what = 'baseline' or what = 'insert'
+    and exists (select from tables as t join pg_class on oid = relation_of(t) where t.id = ${table.id} and relkind = 'r'))`;
   return `select from (
       select * from (select * from ${someEventsSql(actionTerms(`${table.id}${DISOWNING}`))} as e
         union all select * from ${someListedSql(personlessClues([table]))} as e) as e

@@ -10,7 +10,7 @@ import type { Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
 import { findMatches, type Match, type Unreadable } from "./matches.js";
 import { readLinks } from "./other-keys.js";
-import { ownerlessBeside } from "./ownerless.js";
+import { type Ownerless, ownerlessBeside } from "./ownerless.js";
 import { readReferences } from "./references.js";
 import { nameReferred } from "./referred.js";
 import { nameReferring } from "./referring.js";
@@ -44,7 +44,9 @@ export async function nameDoubts(
 ): Promise<Match[]> {
   const underOtherValues = await nameOtherValues(log, kinds, findings, answers, left);
   const earlier = await nameEarlierEvents(log, kinds, findings, left);
-  const ownerless = await decideOwnerless(log, kinds, findings, answers, left);
+  const { person, chosen, last } = findings;
+  const { beside, pairs } = await ownerlessBeside(log, kinds, last, [...chosen.keys()], [person]);
+  const ownerless = await decideOwnerless(log, kinds, { chosen, beside }, answers, left);
   const unsettled = await nameUnsettled(log, kinds, findings, left);
   const leads = [
     ...underOtherValues,
@@ -53,7 +55,19 @@ export async function nameDoubts(
     ...(await nameOtherTables(log, kinds, findings, answers, left)),
   ];
   // An event without a claim is found only through the other events of its row.
-  return leads.some(({ claims }) => claims.length === 0) ? [...leads, ...ownerless] : leads;
+  const needed = leads.some(({ claims }) => claims.length === 0) ? [...leads, ...ownerless] : leads;
+  return withPartners(needed, chosen, pairs);
+}
+
+/** If one event of a pair stays, the next call needs the other to see that their row is not lost. */
+function withPartners(leads: readonly Match[], chosen: Findings["chosen"], pairs: Ownerless<Match>["pairs"]): Match[] {
+  const going = new Set([...chosen.keys()].map(({ id }) => id));
+  for (const { id } of leads) going.delete(id);
+  for (let count = 0; count !== going.size; ) {
+    count = going.size;
+    for (const pair of pairs) if (!pair.every((id) => going.has(id))) for (const id of pair) going.delete(id);
+  }
+  return [...chosen.keys()].filter(({ id }) => !going.has(id));
 }
 
 /** The person may have had another key. */
@@ -102,12 +116,11 @@ async function nameEarlierEvents(
 async function decideOwnerless(
   log: OpenLog,
   kinds: Kinds,
-  { person, chosen, last }: Findings,
+  { chosen, beside }: Pick<Findings & Ownerless<Match>, "chosen" | "beside">,
   { withoutPerson }: Answers,
   left: Leftovers,
 ): Promise<Match[]> {
   const seen = new Set([...chosen.keys()].map(({ id }) => id));
-  const beside = await ownerlessBeside(log, kinds, last, [...chosen.keys()], [person]);
   const heirOf = (event: Facts): string | null => ownersIn(kinds, event)?.[0] ?? null;
   const orphans = [...beside]
     .flatMap(([border, { events }]) => [border, ...events])
@@ -127,6 +140,7 @@ async function decideOwnerless(
     const doubt = doubts.find((why) => why && !left.keeps(why));
     if (withoutPerson === "keep") {
       for (const { tableId } of hasRowLeft ? [border, ...others] : others) left.add("kept", tableId);
+      if (isCut) left.add("kept", border.tableId, undefined, 0);
     } else if (doubt) {
       if (!hasRowLeft && events.length === 0 && !isCut) continue;
       // Only this event leads from the person to the others, so the next call needs it.
@@ -135,8 +149,8 @@ async function decideOwnerless(
     } else {
       if (isCut) left.add("lost-link", border.tableId, undefined, 0);
       // The new row of such an event may be a stranger's.
-      const isMixed = isCut && border.what === "found";
-      if (hasRowLeft && !isUndeleted(border) && !isMixed) chosen.set(border, own);
+      const mayHaveTwoRows = isCut && border.what === "found";
+      if (hasRowLeft && !isUndeleted(border) && !mayHaveTwoRows) chosen.set(border, own);
       for (const event of others) {
         const heir = heirOf(event);
         chosen.set({ ...event, claims: [] }, { ...own, ...((heir !== null || isUndeleted(event)) && { heir }) });

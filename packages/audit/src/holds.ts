@@ -128,7 +128,7 @@ function claimsOf(kinds: Kinds, { value, kind }: HeldKey, event: Facts): Claim[]
 /** Finds the events that lie beside the person's own, and do not have one of the keys. */
 async function followRows(log: OpenLog, kinds: Kinds, last: number, references: readonly Reference[], reach: Reach) {
   const own = [...reach.own.values()];
-  const ownerless = await ownerlessBeside(
+  const { beside: ownerless } = await ownerlessBeside(
     log,
     kinds,
     last,

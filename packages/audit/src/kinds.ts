@@ -82,6 +82,10 @@ export interface Table extends TableFacts {
   readonly columns: readonly Column[];
 }
 
+export function personColumn(table: Table | undefined): Column | undefined {
+  return table?.columns.find(({ role }) => role === "person");
+}
+
 export async function readKinds(query: Query): Promise<Kinds> {
   return new Kinds(
     await query<TableFacts>(

@@ -13,7 +13,7 @@ import type { Found } from "./stored.js";
 export const KEYS_MAX = 100;
 
 /** The events of the comparison that has made the event `$1`, in the table `$2`. */
-const COMPARISON = `with notices as (
+export const COMPARISON = `with notices as (
     select id, what = 'settled' as is_end from ${eventsSql(actionClues("settled", "alter", "gap"))} as e
     where table_id = $2::int and what in ('settled', 'alter', 'gap') and notice is not null
   ), bounds as materialized (

@@ -7,23 +7,27 @@ import { cellsIn, type Facts, factsSql, oldColumnsOf } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
+import { type Followed, followOwnRows } from "./lost-rows.js";
 import { type Half, otherHalves } from "./moves.js";
-import { breaksAmong, withOwnerlessTwin } from "./seams.js";
+import { breaksAmong } from "./seams.js";
 import { search, textsSql } from "./search.js";
 import { type Known, ownerlessSide, type Stretch, sideOfHalf, stretchFrom } from "./stretches.js";
 import { DIRECTIONS, type Direction, type Event, type RowEvent, TagEvents } from "./tag-events.js";
+import { readTimelines, type Timeline } from "./timelines.js";
 
-/**
- * @param keys - The values of the person.
- * @returns For each of these events that has an ownerless side, the events on that side.
- */
+export interface Ownerless<Own> extends Pick<Followed, "pairs"> {
+  /** For each of the person's events that has an ownerless side, the events on that side. */
+  readonly beside: ReadonlyMap<Own, Stretch>;
+}
+
+/** @param keys - The values of the person. */
 export async function ownerlessBeside<Own extends Event>(
   { query, slowQuery }: OpenLog,
   kinds: Kinds,
   last: number,
   own: readonly Own[],
   keys: readonly string[],
-): Promise<Map<Own, Stretch>> {
+): Promise<Ownerless<Own>> {
   const halves = new Map<number, Half | undefined>();
   const readHalves = async (events: readonly Event[]): Promise<void> => {
     const ids = events.flatMap(({ id, what }) =>
@@ -33,14 +37,14 @@ export async function ownerlessBeside<Own extends Event>(
     for (const id of ids) halves.set(id, found?.get(id));
   };
   await readHalves(own);
-  const twinned = await withOwnerlessTwin(slowQuery, kinds, own);
+  const timelines = await readTimelines(slowQuery, kinds);
   let borders = own.flatMap((event) => {
     const side = ownerlessSide(kinds, event) ?? sideOfHalf(event, halves.get(event.id));
     const sides = new Set([side ?? [], ownSides(kinds, event, keys)].flat());
-    return sides.size === 0 && !twinned.has(event.id) ? [] : { event, sides: [...sides] };
+    return sides.size === 0 && !wasMigrated(timelines.get(event.tableId)) ? [] : { event, sides: [...sides] };
   });
   const tags = new Map<string, ReadonlyMap<number | null, TagEvents>>();
-  const known = { tags, halves, breaks: new Set<number>(), own: new Set(own.map(({ id }) => id)) };
+  const known = { tags, timelines, halves, breaks: new Set<number>(), own: new Set(own.map(({ id }) => id)) };
   // A row gets another tag when its key changes, so each round can lead to more tags.
   for (let fresh: Event[] = borders.map(({ event }) => event); ; ) {
     await readHalves(fresh);
@@ -55,13 +59,18 @@ export async function ownerlessBeside<Own extends Event>(
     for (const { event, sides } of borders) {
       const stretches = sides.map((side) => stretchFrom(kinds, known, event, side));
       const events = stretches.flatMap((each) => each.events);
-      const isCut = twinned.has(event.id) || stretches.some((each) => each.isCut);
+      const isCut = stretches.some((each) => each.isCut);
       if (ownerlessSide(kinds, event) || events.length > 0 || isCut) beside.set(event, { events, isCut });
     }
     borders = borders.filter(({ event }) => beside.has(event));
     fresh = [...new Set([...beside.values()].flatMap(({ events }) => events.filter(({ id }) => !known.own.has(id))))];
-    if (fresh.length === 0) return beside;
     for (const { id } of fresh) known.own.add(id);
+    if (fresh.length > 0) continue;
+
+    const { lost, pairs } = await followOwnRows(slowQuery, kinds, known, keys);
+    for (const event of own.filter(({ id }) => lost.has(id)))
+      beside.set(event, { events: beside.get(event)?.events ?? [], isCut: true });
+    return { beside, pairs };
   }
 }
 
@@ -96,6 +105,11 @@ function ownSides(kinds: Kinds, event: Facts, keys: readonly string[]): Directio
   // If the tag covers the person, all events with that tag have the same one.
   if (cell === undefined || !event.key?.length || event.key.includes(cell.column.slot)) return [];
   return DIRECTIONS.filter((_, index) => keys.some((key) => key === cell.values[index]));
+}
+
+function wasMigrated(timeline: Timeline | undefined): boolean {
+  const { settled = [], rebuilds = [], origin } = timeline ?? {};
+  return settled.length > 1 || rebuilds.length > 0 || origin !== undefined;
 }
 
 function tagsOf({ tags }: Facts): string[] {

@@ -3,8 +3,8 @@
  * cannot say that, because a migration can give it to another row.
  */
 import type { Query } from "./database.js";
-import type { Kinds } from "./kinds.js";
-import { eventsSql, personlessClues } from "./search.js";
+import { type Kinds, personColumn } from "./kinds.js";
+import type { LooseEnd } from "./loose-ends.js";
 import type { Event, Seam } from "./tag-events.js";
 
 /** @returns The id of `next` for each seam at which more than the person has changed. */
@@ -26,36 +26,33 @@ export async function breaksAmong(slowQuery: Query, kinds: Kinds, seams: readonl
 }
 
 /**
- * A migration can change the tag of a row together with its person. A comparison then finds a row
- * of the person removed, and an equal one without a person added, or the reverse.
- * @returns The ids of those among the person's events.
+ * Gives each end a digest of its values, apart from the key and the person. Only the columns count
+ * that all have under one name, because a rebuilt table has other slots.
  */
-export async function withOwnerlessTwin(slowQuery: Query, kinds: Kinds, own: readonly Event[]): Promise<Set<number>> {
-  const groups = new Map<string, { tableId: number; slots: number[]; ids: number[] }>();
-  for (const event of own) {
-    const { id, tableId, what, isChange } = event;
-    if (what !== "found" || isChange || tableId === null) continue;
-    const slots = otherSlots(kinds, event);
-    const group = groups.get(`${tableId} ${slots}`) ?? { tableId, slots, ids: [] };
-    groups.set(`${tableId} ${slots}`, group);
-    group.ids.push(id);
-  }
-  const found = new Set<number>();
-  for (const { tableId, slots, ids } of groups.values()) {
-    const rest = restSql("coalesce(e.after, e.before)", `'{${slots}}'::int[]`);
-    const twinned = await slowQuery<{ id: number }>(
-      `select unnest(array_agg(id) filter (where id is not null)) as id from (
-         select e.id, copies > 0 as side, ${rest} as rest
-         from json_array_elements_text($1::json) as given, lateral (select * from events where id = given::bigint limit 1) as e
-         union all select null, copies < 0, ${rest} from ${eventsSql(personlessClues([{ id: tableId }]))} as e
-         where table_id = ${tableId} and what = 'found' and copies <> 0 and persons is null and coalesce(after, before) is not null
-           and (coalesce(after, before))[${personSlot(kinds, tableId) ?? 0}] is null
-       ) as both_sides group by side, rest having bool_or(id is null)`,
-      ids,
-    );
-    for (const { id } of twinned) found.add(id);
-  }
-  return found;
+export async function commonValues(
+  slowQuery: Query,
+  kinds: Kinds,
+  ends: readonly LooseEnd[],
+): Promise<Map<LooseEnd, string | undefined>> {
+  const rows = await slowQuery<{ digest: string }>(
+    `with given as materialized (
+       select n, layout, slots, case shown when 'later' then after else before end as vals
+       from json_to_recordset($1::json) as own (n int, id bigint, shown text, slots int[])
+       left join lateral (select * from events where id = own.id limit 1) as e on true
+     ), layouts as materialized (
+       select distinct layout, slots from given
+     ), named as (
+       select layout, slots, slot::int, name, count(*) over (partition by name) as uses from layouts,
+         rows from (json_array_elements_text(layout::json->0), json_array_elements_text(layout::json->1)) as c (slot, name)
+       where slot::int = any(slots)
+     ), chosen as materialized (
+       select layout, slots, array_agg(slot order by name) as common from named
+       where uses = (select count(*) from layouts) group by layout, slots
+     ) select hashtextextended(${restSql("vals", "common")}::text, 0)::text as digest
+     from given left join chosen using (layout, slots) order by n`,
+    ends.map(({ event, shown }, n) => ({ n, id: event.id, shown, slots: otherSlots(kinds, event) })),
+  );
+  return new Map(ends.map((end, index) => [end, rows[index]?.digest]));
 }
 
 /** A new type may print the same value with quotes, with more zeros or with a time zone. */
@@ -66,10 +63,6 @@ function restSql(cells: string, slots: string): string {
 }
 
 function otherSlots(kinds: Kinds, { tableId, slots, key }: Event): number[] {
-  const person = personSlot(kinds, tableId);
+  const person = personColumn(kinds.tables.get(tableId ?? 0))?.slot;
   return slots?.filter((slot) => slot !== person && key?.includes(slot) !== true) ?? [];
-}
-
-function personSlot({ tables }: Kinds, tableId: number | null): number | undefined {
-  return tables.get(tableId ?? 0)?.columns.find(({ role }) => role === "person")?.slot;
 }

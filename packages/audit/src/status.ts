@@ -2,7 +2,7 @@
 
 import { errorMessage } from "@sealane/wire";
 import type { Query } from "./database.js";
-import { readKinds } from "./kinds.js";
+import { personColumn, readKinds } from "./kinds.js";
 import { headOf, type OpenLog } from "./log.js";
 import { isMigrated } from "./migrated.js";
 import { take } from "./relay.js";
@@ -92,7 +92,7 @@ export async function withKinds<Row extends TableStatus & { id: number | null }>
   const kinds = await readKinds(query);
   return tables.map((row) => {
     const own = kinds.tables.get(row.id ?? 0);
-    const column = own?.isWatched ? own.columns.find(({ role }) => role === "person") : undefined;
+    const column = own?.isWatched ? personColumn(own) : undefined;
     if (column === undefined) return row;
     const { kind, isStated, label } = column;
     if (kind.by === "guess") return { ...row, kindBy: kind.by };

@@ -6,11 +6,13 @@ import { type Facts, ownersIn } from "./claims.js";
 import type { Kinds } from "./kinds.js";
 import type { Half } from "./moves.js";
 import { type Direction, type Event, type RowEvent, type TagEvents, tagOn } from "./tag-events.js";
+import type { Timelines } from "./timelines.js";
 
 /** What the log has said so far. */
 export interface Known {
   /** The events of each tag in each table. */
   readonly tags: ReadonlyMap<string, ReadonlyMap<number | null, TagEvents>>;
+  readonly timelines: Timelines;
   readonly halves: ReadonlyMap<number, Half | undefined>;
   /** The ids of the events that may be of another row than the previous one with their key. */
   readonly breaks: ReadonlySet<number>;
@@ -34,15 +36,15 @@ export function stretchFrom(kinds: Kinds, known: Known, border: Event, side: Dir
   let isCut = false;
   for (const event of open) {
     const isOwnerless = event !== border || ownerlessSide(kinds, border) === side;
-    const step = isOwnerless && isMixed(known, event) ? undefined : neighbours(known, event, side, isOwnerless);
-    isCut ||= isOwnerless && (step === undefined || (step.length === 0 && isReplaced(kinds, event, side)));
+    const step = isOwnerless && mayHaveTwoRows(known, event) ? undefined : neighbours(known, event, side, isOwnerless);
+    isCut ||= isOwnerless && (step === undefined || isRebuilt(known, event, side, step));
     if (step === undefined || taken.has(step)) continue;
     taken.add(step);
     for (const next of step) {
       if (next.id === border.id || reached.has(next.id)) continue;
       const hasNobody = ownersIn(kinds, next)?.every((owner) => owner === null) === true;
       const belongs = hasNobody || (side === "later" && ownerlessSide(kinds, next) === "earlier");
-      if (isMixed(known, next) || known.breaks.has(Math.max(event.id, next.id))) {
+      if (mayHaveTwoRows(known, next) || known.breaks.has(Math.max(event.id, next.id))) {
         isCut ||= isOwnerless || belongs;
       } else if (belongs) {
         if (hasNobody) open.push(next);
@@ -66,18 +68,16 @@ export function sideOfHalf({ id }: Event, half: Half | undefined): Direction | u
 }
 
 /** Whether the event may have the old values of one row, and the new values of another. */
-function isMixed({ breaks }: Known, { id, what }: Event): boolean {
+function mayHaveTwoRows({ breaks }: Known, { id, what }: Event): boolean {
   return what === "found" && breaks.has(id);
 }
 
-/** Whether the table was rebuilt on this side of the row's first or last event. */
-function isReplaced({ tables }: Kinds, event: Event, side: Direction): boolean {
-  const own = tables.get(event.tableId ?? 0);
-  if (own === undefined || tagOn(side, event) === null) return false;
-  const namesakes = [...tables.values()].filter(({ id, family }) => family === own.family && id !== own.id);
-  return side === "later"
-    ? !own.isWatched && namesakes.some(({ floor }) => floor > event.id)
-    : namesakes.some(({ id, isWatched }) => id < own.id && !isWatched);
+/** Whether the table was rebuilt between this event of a row and its next ones on that side. */
+function isRebuilt({ timelines }: Known, event: Event, side: Direction, step: readonly RowEvent[]): boolean {
+  const { origin, rebuilds = [] } = timelines.get(event.tableId) ?? {};
+  const hasRow = tagOn(side, event) !== null;
+  if (side === "earlier") return origin !== undefined && step.length === 0 && (hasRow || event.id < origin.end);
+  return hasRow && rebuilds.some(({ first }) => first > event.id && step.every(({ id }) => id > first));
 }
 
 /**

@@ -47,7 +47,7 @@ export function tagOn(side: Direction, { what, tags: [from, to] }: Facts): strin
 
 export class TagEvents {
   readonly #tag: string;
-  readonly #all: readonly RowEvent[];
+  readonly all: readonly RowEvent[];
   readonly #indexes: ReadonlyMap<number, number>;
   /** With a deferrable key, a row can take the key of another that has not left it yet. */
   readonly #isShared: boolean;
@@ -61,7 +61,7 @@ export class TagEvents {
     const all = events.toSorted((a, b) => a.id - b.id);
     const joining = (side: Direction): RowEvent[] => all.filter((each) => this.#joins(each, side));
     this.#tag = tag;
-    this.#all = all;
+    this.all = all;
     this.#indexes = new Map(all.map(({ id }, index) => [id, index]));
     this.#isShared = all.some(
       ({ what, tags: [from, to] }, index) =>
@@ -75,8 +75,8 @@ export class TagEvents {
 
   get seams(): Seam[] {
     const isOrdered = !this.#isShared && this.#unordered === undefined;
-    return this.#all.flatMap((next, index) => {
-      const previous = this.#all[index - 1];
+    return this.all.flatMap((next, index) => {
+      const previous = this.all[index - 1];
       const isJoined = isOrdered && previous && this.#joins(previous, "earlier") && this.#joins(next, "later");
       const isSeam = next.what === "found" ? next.isChange : isJoined && previous.states.later !== next.states.earlier;
       return isSeam && hasKey(next) ? { previous, next } : [];
@@ -84,7 +84,7 @@ export class TagEvents {
   }
 
   get(id: number): RowEvent | undefined {
-    return this.#all[this.#indexes.get(id) ?? -1];
+    return this.all[this.#indexes.get(id) ?? -1];
   }
 
   /**
@@ -133,7 +133,7 @@ export class TagEvents {
 
   #nearest(id: number, side: Direction, fits: (event: RowEvent) => boolean): RowEvent | undefined {
     for (let index = (this.#indexes.get(id) ?? Number.NaN) + STEP[side]; ; index += STEP[side]) {
-      const event = this.#all[index];
+      const event = this.all[index];
       if (event === undefined || fits(event)) return event;
     }
   }
@@ -145,7 +145,7 @@ export class TagEvents {
 
   #findSpans(): void {
     let span: Span | undefined;
-    for (const event of this.#all) {
+    for (const event of this.all) {
       if (span === undefined || span.rows === 0)
         span = { joins: { later: [], earlier: [] }, ends: { later: [], earlier: [] }, rows: 0, rowsMax: 0 };
       const [from, to] = event.tags;

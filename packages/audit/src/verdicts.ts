@@ -1,7 +1,7 @@
 /** Decides whether `erase` takes an event, or why it leaves it. */
 import { type Choice, refusal } from "./choose.js";
 import { type Claim, type Facts, ownersIn } from "./claims.js";
-import type { Kind, Kinds } from "./kinds.js";
+import { type Kind, type Kinds, personColumn } from "./kinds.js";
 import type { Left } from "./left.js";
 
 type Verdict =
@@ -63,7 +63,7 @@ export function isOtherKind(kinds: Kinds, kind: Kind, target: Kind | undefined):
 
 /** Says which value and kind a call must give to erase this event. */
 function personOf(kinds: Kinds, event: Facts): string | undefined {
-  const column = kinds.tables.get(event.tableId ?? 0)?.columns.find(({ role }) => role === "person");
+  const column = personColumn(kinds.tables.get(event.tableId ?? 0));
   const value = ownersIn(kinds, event)?.find((owner) => owner !== null);
   return column && value != null ? `${value} of ${kinds.nameOf(column.kind)}` : undefined;
 }

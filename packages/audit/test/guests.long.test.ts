@@ -1,10 +1,11 @@
 /** Rows that get or lose their person without an event that shows both states. */
 import { describe, expect, test } from "vitest";
+import { ALL, leftBy, streetsIn, tables } from "./guests.js";
 import { useServer } from "./server.js";
 
-const tables = { customers: { person: "id" }, orders: { person: "customer" } };
-const ALL = { withoutPerson: "erase" };
 const migrate = (sql) => `alter table orders alter customer type bigint using ${sql}`;
+const rebuild = (sql) => `create table copy (like orders including all, foreign key (customer) references customers);
+  insert into copy select id, ${sql}, street from orders; drop table orders; alter table copy rename to orders`;
 
 describe.concurrent("a row without a person", () => {
   const { newDatabase, checked, exported, restored, dumpOf } = useServer(true);
@@ -17,19 +18,6 @@ describe.concurrent("a row without a person", () => {
     const audit = await shop.open({ tables });
     await audit.baseline();
     return { ...shop, audit };
-  }
-
-  async function leftBy(audit, options = {}, person = "17") {
-    const left = [];
-    await audit
-      .erase(person, { kind: "customers", ...options, onReport: (report) => left.push(...report.left) })
-      .catch((error) => expect(error.code, error.message).toBe("incomplete"));
-    return left.map(({ why }) => why);
-  }
-
-  async function streetsIn(owner) {
-    const { rows } = await owner.query("select string_agg(e::text, '') as text from sealane_audit.events as e");
-    return [...new Set(rows[0].text.match(/\w+(?= Street)/g))].sort();
   }
 
   test.each([
@@ -83,8 +71,7 @@ describe.concurrent("a row without a person", () => {
     "alter table orders alter id type int using 3 - id; update orders set street = street",
     "alter table orders alter id type int using id + 5; insert into orders values (1, null, 'Oak Street')",
     "alter table orders drop id",
-    `create table copy (like orders including all, foreign key (customer) references customers);
-     insert into copy table orders; drop table orders; alter table copy rename to orders`,
+    rebuild("customer"),
   ];
 
   test.each(SIDES.flatMap((side) => RETAGGINGS.map((sql) => ({ ...side, sql }))))(
@@ -165,6 +152,49 @@ describe.concurrent("a row without a person", () => {
     const { audit, app } = await newShop(17, key);
     await app.query(sql);
     expect(await leftBy(audit, ALL)).toEqual(left);
+  });
+
+  test.each([
+    `${migrate("null")}, alter id type text, alter street type text using street || '.'`,
+    `${migrate("null")}, alter id type text; delete from orders`,
+    rebuild("null"),
+  ])("is held, and named before and after an expiry, if it is lost in %s", async (sql) => {
+    const { audit, app, owner } = await newShop(17);
+    const now = async () => new Date((await exported(audit)).facts.until);
+    const earlier = await now();
+    await app.query(sql);
+    await audit.baseline();
+    await audit.hold("case", { person: "17", kind: "customers" });
+    const onReport = ({ tables }) => expect(tables).toEqual([{ table: "public.customers", events: 1 }]);
+    await audit.expire({ before: await now(), dryRun: true, onReport });
+    await audit.release("case");
+    for (const before of [undefined, earlier, await now()]) {
+      if (before) await audit.expire({ before });
+      const left = (await streetsIn(owner)).includes("Elm") ? ["lost-link"] : [];
+      expect([...new Set(await leftBy(audit, { ...ALL, dryRun: true }))]).toEqual(left);
+    }
+  });
+
+  test.each(["alter table orders alter id type text", rebuild("customer")])(
+    "is not lost between two calls, if it was the person's on both sides of %s",
+    async (sql) => {
+      const { audit, app, owner } = await newShop(null);
+      await app.query(`${CLAIM}; ${sql}`);
+      await audit.baseline();
+      await app.query("delete from orders");
+      expect(await leftBy(audit)).toEqual(["ownerless", "lead"]);
+      expect([await leftBy(audit, ALL), await streetsIn(owner)]).toEqual([[], ["Oak"]]);
+    },
+  );
+
+  test("is not suspected after a comparison that has only removed rows", async () => {
+    const { audit, app, owner, open } = await newShop(null);
+    await app.query(`create table parcels (like orders including all, foreign key (customer) references customers)
+      partition by list (id); create table part partition of parcels default;
+      insert into parcels values (1, 17, 'Ash Street'), (2, null, 'Oak Street')`);
+    await (await open({ tables: { parcels: tables.orders } })).baseline();
+    await app.query("drop table part");
+    expect([await leftBy(audit), await streetsIn(owner)]).toEqual([[], ["Elm", "Oak"]]);
   });
 
   test("is followed through new types that print its values in another way", async () => {

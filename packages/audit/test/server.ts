@@ -24,7 +24,7 @@ export function useServer(isConcurrent = false) {
   beforeAll(async () => {
     server.dir = await mkdtemp(join(tmpdir(), "sealane-audit-"));
     await chmod(server.dir, 0o755);
-    server.host = await startPostgres(all, server.dir);
+    server.host = await startPostgres(all, server.dir, isConcurrent ? ["max_connections=200"] : []);
     await newLedger();
     await run("psql", "postgres", "-c", "create role app login; create role clerk login; create role anna");
   });
