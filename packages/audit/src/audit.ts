@@ -223,7 +223,16 @@ export class Audit {
     if (person === undefined ? kind !== undefined : table !== undefined)
       throw misuse(new TypeError("a hold covers a person with its kind, or a table"));
     const subject = table === undefined ? undefined : await this.#find(table);
-    await this.#deciding(() => hold(this.#log, name, { ...note, person, kind, table: subject?.table }));
+    await this.#deciding(async () => {
+      const begin = (): Promise<void> => hold(this.#log, name, { ...note, person, kind, table: subject?.table });
+      // A migration may have given the person this key. Other holds must not wait for a comparison.
+      await begin().catch(async (error: unknown) => {
+        if (!(error instanceof AuditError) || error.code !== "ambiguous") throw error;
+        await this.baseline();
+        await this.flush();
+        await begin();
+      });
+    });
   }
 
   /** Ends a hold, also one that a restore has lost. */

@@ -1,7 +1,8 @@
 /** Finds what is left of a person under earlier and later keys (docs/spec/audit-log.md §5). */
 import { type Claim, type Facts, hasPassed } from "./claims.js";
 import type { Leftovers } from "./left.js";
-import { KEYS_MAX, type LinksOf } from "./other-keys.js";
+import type { LinksOf } from "./other-keys.js";
+import { KEYS_MAX } from "./rewritten-rows.js";
 import type { Found } from "./stored.js";
 
 type Event = Found & Facts;

@@ -221,6 +221,8 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
     if (current !== undefined && isClear && sources.includes(current))
       claims.push(...own(kind, current.isReadable ? current.values : recorded, current.column));
     else if (current === undefined || !hasOwner) claims.push(...own(kind, recorded));
+    else if (isClear && sources.every(({ column }) => isReplacedBy(column, current.column)))
+      claims.push(...disputed(kind, recorded), ...own(kind, current.values, current.column));
     else claims.push(...disputed(kind, recorded), ...disputed(current.column.kind, current.values));
   } else if (current !== undefined && hasOwner)
     claims.push(...own(current.column.kind, current.values, current.column));
@@ -240,6 +242,11 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
   return claims;
 }
 
+/** A migration has dropped the old column, and has given its name and its kind to the new one. */
+function isReplacedBy(old: Column, { name, kind }: Column): boolean {
+  return !old.isPresent && old.name === name && old.kind === kind;
+}
+
 export function isOwnKey({ root, table, name }: Column): boolean {
   return root?.table === table && root.column === name;
 }
@@ -253,6 +260,13 @@ function recordIn(event: Facts, cells: readonly Cell[]) {
   );
   // A comparison copies the former person from an earlier event, which may have had other settings.
   const isCopied = (what === "found" || what === "baseline") && labelled.some(({ isReadable }) => isReadable);
+  // If that setting's column is gone, nothing else may show whose the old row was.
+  const hidden = cells.filter(({ column, isReadable }) => column.role === "former" && !isReadable);
+  const isShown = cells.some(({ column, values }) =>
+    values.some((each) => each !== null && (column.role === "person" || (column.role === "former" && each === all[1]))),
+  );
+  if (isCopied && all[0] === null && all[1] != null && !isShown && hidden.length > 0)
+    return { recorded: all, sources: hidden };
   const recorded = isCopied ? all.slice(0, 1) : all;
   const fitting = labelled.filter(({ column, isReadable, values }) =>
     isReadable ? recorded.every((each) => each === null || values.includes(each)) : column.role !== "other",

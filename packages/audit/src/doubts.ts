@@ -9,7 +9,7 @@ import type { Kind, Kinds } from "./kinds.js";
 import type { Leftovers } from "./left.js";
 import type { OpenLog } from "./log.js";
 import { findMatches, type Match, type Unreadable } from "./matches.js";
-import { readLinks } from "./other-keys.js";
+import { readLinks, rootColumn } from "./other-keys.js";
 import { type Ownerless, ownerlessBeside } from "./ownerless.js";
 import { readReferences } from "./references.js";
 import { nameReferred } from "./referred.js";
@@ -133,7 +133,7 @@ async function decideOwnerless(
     const others = events.filter(({ id }) => !seen.has(id));
     for (const { id } of others) seen.add(id);
     const doubts = [
-      withoutPerson === undefined && "ownerless",
+      withoutPerson === undefined && (hasRowLeft || events.length > 0) && "ownerless",
       [border, ...events].some(isUndeleted) && "undeleted",
       isCut && "lost-link",
     ] as const;
@@ -142,7 +142,6 @@ async function decideOwnerless(
       for (const { tableId } of hasRowLeft ? [border, ...others] : others) left.add("kept", tableId);
       if (isCut) left.add("kept", border.tableId, undefined, 0);
     } else if (doubt) {
-      if (!hasRowLeft && events.length === 0 && !isCut) continue;
       // Only this event leads from the person to the others, so the next call needs it.
       chosen.delete(border);
       for (const { tableId } of [border, ...others]) left.add(doubt, tableId);
@@ -163,10 +162,12 @@ async function decideOwnerless(
 
 /** The next comparison needs the last version of a row, to show a change of its person or key. */
 async function nameUnsettled(log: OpenLog, kinds: Kinds, { chosen }: Findings, left: Leftovers): Promise<Match[]> {
-  const own = [...chosen].flatMap(([event, claim]) => (hasPassed(claim) ? [] : event));
-  const leads = await unsettledAmong(log, kinds, own);
+  const passed = new Set([...chosen].flatMap(([event, claim]) => (hasPassed(claim) ? event : [])));
+  const { current, unknown } = await unsettledAmong(log, kinds, [...chosen.keys()]);
+  const leads = [...current.filter((event) => !passed.has(event)), ...unknown];
   for (const { tableId } of leads) left.add("unsettled", tableId, undefined, 0);
-  return leads;
+  // The person may have had another key, which may be on hold.
+  return unknown.some((event) => rootColumn(kinds, event)) ? [...chosen.keys()] : leads;
 }
 
 /** Other tables may refer to the person's rows, and those rows may refer to other tables. */

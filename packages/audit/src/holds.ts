@@ -13,15 +13,17 @@ import {
   oldColumnsOf,
   ownersIn,
 } from "./claims.js";
+import { unsettledAmong } from "./current-rows.js";
 import type { Query } from "./database.js";
 import { AuditError } from "./errors.js";
 import { heldRows } from "./held-rows.js";
 import { ALL_IDS, readUnjudged } from "./indirect.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
-import { KEYS_MAX, type Key, type Link, readLinks } from "./other-keys.js";
+import { type Key, type Link, readLinks, rootColumn } from "./other-keys.js";
 import { ownerlessBeside } from "./ownerless.js";
 import { type Reference, readReferences } from "./references.js";
+import { KEYS_MAX } from "./rewritten-rows.js";
 import { type Ids, search } from "./search.js";
 import { type Found, numberedIn } from "./stored.js";
 import { underFormerKeys } from "./unreadable.js";
@@ -128,6 +130,11 @@ function claimsOf(kinds: Kinds, { value, kind }: HeldKey, event: Facts): Claim[]
 /** Finds the events that lie beside the person's own, and do not have one of the keys. */
 async function followRows(log: OpenLog, kinds: Kinds, last: number, references: readonly Reference[], reach: Reach) {
   const own = [...reach.own.values()];
+  // Only the next comparison can show from which key such a person has come.
+  for (const event of (await unsettledAmong(log, kinds, own)).unknown) {
+    const root = rootColumn(kinds, event);
+    if (root !== undefined) coverKinds(kinds, reach, [root]);
+  }
   const { beside: ownerless } = await ownerlessBeside(
     log,
     kinds,
@@ -180,10 +187,11 @@ function follow(kinds: Kinds, reach: Reach, { keys, from = keys, isOpen }: Link)
   const has = ({ value, kind }: Key) => reach.keys.some((own) => own.value === value && mayBe(kinds, kind, own.kind));
   if (!from.some(has)) return;
   const others = keys.filter((key) => !has(key)).map(({ value, kind }) => ({ value, kind: kind.id }));
-  if (isOpen !== true && reach.keys.length + others.length <= KEYS_MAX) {
-    reach.keys.push(...others);
-    return;
-  }
+  if (isOpen !== true && reach.keys.length + others.length <= KEYS_MAX) reach.keys.push(...others);
+  else coverKinds(kinds, reach, keys);
+}
+
+function coverKinds(kinds: Kinds, reach: Reach, keys: readonly Pick<Key, "kind">[]): void {
   reach.tables.set(null, ALL_IDS); // Programs record their events without a table.
   const isOfKind = ({ role, kind }: Column) => role !== "other" && keys.some((key) => mayBe(kinds, kind, key.kind.id));
   for (const { id, columns } of kinds.tables.values()) if (columns.some(isOfKind)) reach.tables.set(id, ALL_IDS);

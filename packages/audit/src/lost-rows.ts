@@ -6,9 +6,9 @@ import { ownersIn } from "./claims.js";
 import type { Query } from "./database.js";
 import { type Kinds, personColumn, type Table } from "./kinds.js";
 import { joinEnds, type LooseEnd, looseEndsOf } from "./loose-ends.js";
-import { COMPARISON } from "./other-keys.js";
+import { COMPARISON } from "./rewritten-rows.js";
 import { commonValues } from "./seams.js";
-import { actionTerms, eventsSql, personlessClues, someListedSql } from "./search.js";
+import { actionTerms, anyEventSql, personlessClues } from "./search.js";
 import { DISOWNING } from "./sql/indexing.js";
 import type { Known } from "./stretches.js";
 import { DIRECTIONS, type Direction, type RowEvent, type Seam } from "./tag-events.js";
@@ -108,10 +108,9 @@ function ownerlessTables(slowQuery: Query, { tables }: Kinds): (event: RowEvent)
   };
 }
 
-/** The first source answers at once if there are many, and the second misses none. */
 function ownerlessSql(table: Table): string {
   const clues = { ...personlessClues([table]), values: actionTerms(`${table.id}${DISOWNING}`) };
-  return `select from (select * from ${someListedSql(clues)} as e union all select * from ${eventsSql(clues)} as e) as e
+  return `select from ${anyEventSql(clues)} as e
     where table_id = ${table.id} and coalesce(after, before) is not null
       and coalesce(persons[case when after is null then 2 else 1 end], (coalesce(after, before))[${personColumn(table)?.slot ?? 0}]) is null
     limit 1`;

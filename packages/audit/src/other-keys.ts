@@ -3,26 +3,12 @@
  * destroyed because of what this finds: a hold covers those keys, and `erase` names them.
  */
 
-import { cellsIn, type Facts, factsSql, HAS_CONTENT, isOwnKey, oldColumnsOf, ownersIn, replacedIn } from "./claims.js";
+import { cellsIn, type Facts, isOwnKey, ownersIn, replacedIn } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Column, Kind, Kinds } from "./kinds.js";
-import { actionClues, eventsSql } from "./search.js";
+import { type Twins, twinFinder } from "./rewritten-rows.js";
 import type { Found } from "./stored.js";
-
-/** A person who may have more keys than this may have any. */
-export const KEYS_MAX = 100;
-
-/** The events of the comparison that has made the event `$1`, in the table `$2`. */
-export const COMPARISON = `with notices as (
-    select id, what = 'settled' as is_end from ${eventsSql(actionClues("settled", "alter", "gap"))} as e
-    where table_id = $2::int and what in ('settled', 'alter', 'gap') and notice is not null
-  ), bounds as materialized (
-    select coalesce((select min(id) from notices where id > previous and id < $1::bigint), previous) as low,
-      coalesce((select min(id) from notices where is_end and id > $1::bigint), (select max(id) from events)) as top
-    from (select coalesce(max(id), 0) as previous from notices where is_end and id < $1::bigint) as ended
-  ) select e.* from bounds, lateral (
-    select * from events where id between low and top union all select * from packed_among(int8range(low, top + 1))
-  ) as e where table_id = $2::int and what = 'found'`;
+import { readTimelines } from "./timelines.js";
 
 export interface Key {
   readonly kind: Kind;
@@ -49,6 +35,7 @@ export type LinksOf = (event: Found & Facts) => Promise<Link[]>;
 /** @param slowQuery - An event of a comparison makes it read all others of that comparison. */
 export async function readLinks(slowQuery: Query, kinds: Kinds): Promise<LinksOf> {
   const blind = await readBlindCascades(slowQuery, kinds);
+  const twinsOf = twinFinder(slowQuery, kinds, await readTimelines(slowQuery, kinds));
   const rewritten = new Map<number, Link[]>();
   return async (event) => {
     const links = replacedIn(kinds, event).flatMap(({ column, values }): Link[] => {
@@ -58,7 +45,10 @@ export async function readLinks(slowQuery: Query, kinds: Kinds): Promise<LinksOf
       const isUnseen = blind.includes(column) || (event.what === "found" && column.role !== "other");
       return isUnseen ? [{ keys, by: "change" }] : [];
     });
-    const replaced = rewritten.get(event.id) ?? (await rewrites(slowQuery, kinds, event));
+    const kind = rootColumn(kinds, event)?.kind;
+    const replaced =
+      rewritten.get(event.id) ??
+      (kind ? (await twinsOf(event)).flatMap((twins) => rewrites(kinds, kind, event, twins)) : []);
     if (replaced.length > 0) rewritten.set(event.id, replaced);
     const isFormer = ({ role }: Column): boolean => role === "former";
     const keys = keysIn(kinds, event, (column) => column.isUnique || isOwnKey(column));
@@ -95,44 +85,23 @@ function keysIn(kinds: Kinds, event: Facts, isKey: (column: Column) => boolean):
     });
 }
 
-/**
- * If a migration rewrites the keys of a table, a comparison finds each row removed, and another one
- * added. This function looks for a new row whose other columns are the same. Without such a row,
- * it takes each new row that fits no old one. It does so only if the number of rows is unchanged.
- */
-async function rewrites(query: Query, kinds: Kinds, event: Found & Facts): Promise<Link[]> {
-  const columns = kinds.tables.get(event.tableId ?? 0)?.columns.filter(({ role }) => role !== "other") ?? [];
-  const root = columns.findLast((column) => column.root?.table === column.table);
-  if (event.what !== "found" || event.isChange || root === undefined) return [];
-  const others = await query<Facts>(
-    `with compared as (
-       select id, sign(copies) as side, case when ${HAS_CONTENT} then array(
-         select one from unnest(coalesce(after, before)) with ordinality as own (one, n) where not $3::jsonb @> to_jsonb(n)) end as rest
-       from (${COMPARISON}) as e where copies <> 0
-     ), opposite as (
-       select id, other.rest, other.rest = own.rest as is_same from compared as other, (select side, rest from compared where id = $1::bigint) as own
-       where other.side <> own.side and other.rest is not null
-     )
-     select ${factsSql(kinds)} from (
-       select id from opposite where is_same union all
-       select id from opposite where not exists (select from opposite where is_same) and (select sum(side) from compared) = 0
-         and not exists (select from compared where rest = opposite.rest and side = (select side from compared where id = $1::bigint))
-       limit ${KEYS_MAX + 1}
-     ) as chosen, lateral (select * from events where id = chosen.id limit 1) as e`,
-    event.id,
-    event.tableId,
-    columns.map(({ slot }) => slot),
-    oldColumnsOf(kinds),
-  );
+/** The key of the persons, if the event is of their own table, or of one that this has replaced. */
+export function rootColumn({ tables }: Kinds, { tableId }: Facts): Column | undefined {
+  const own = tables.get(tableId ?? 0);
+  return [...[...tables.values()].filter(({ family }) => family === own?.family), own ?? []]
+    .flat()
+    .flatMap(({ columns }) => columns)
+    .findLast(({ role, root, table }) => role !== "other" && root?.table === table);
+}
+
+function rewrites(kinds: Kinds, kind: Kind, event: Facts, twins: Twins): Link[] {
   const keysOf = (each: Facts): Key[] =>
     [...new Set([...(ownersIn(kinds, each) ?? []), ...(each.persons ?? [])])].flatMap((value) =>
-      value === null ? [] : { kind: root.kind, value },
+      value === null ? [] : { kind, value },
     );
-  const isOpen = others.length > KEYS_MAX;
-  if (others.length === 0) return [];
-  return keysOf(event).map((own) => ({
-    keys: [own, ...(isOpen ? [] : others.flatMap(keysOf))],
-    by: "rewrite",
-    isOpen,
-  }));
+  const isOpen = twins === "any";
+  const others = isOpen ? [] : twins.flatMap(keysOf);
+  return isOpen || others.length > 0
+    ? keysOf(event).map((own) => ({ keys: [own, ...others], by: "rewrite", isOpen }))
+    : [];
 }

@@ -7,6 +7,9 @@ import { type Kinds, personColumn } from "./kinds.js";
 import type { LooseEnd } from "./loose-ends.js";
 import type { Event, Seam } from "./tag-events.js";
 
+export const COLUMNS_OF_LAYOUT =
+  "rows from (json_array_elements_text(layout::json->0), json_array_elements_text(layout::json->1)) as c (slot, name)";
+
 /** @returns The id of `next` for each seam at which more than the person has changed. */
 export async function breaksAmong(slowQuery: Query, kinds: Kinds, seams: readonly Seam[]): Promise<number[]> {
   if (seams.length === 0) return [];
@@ -42,8 +45,7 @@ export async function commonValues(
      ), layouts as materialized (
        select distinct layout, slots from given
      ), named as (
-       select layout, slots, slot::int, name, count(*) over (partition by name) as uses from layouts,
-         rows from (json_array_elements_text(layout::json->0), json_array_elements_text(layout::json->1)) as c (slot, name)
+       select layout, slots, slot::int, name, count(*) over (partition by name) as uses from layouts, ${COLUMNS_OF_LAYOUT}
        where slot::int = any(slots)
      ), chosen as materialized (
        select layout, slots, array_agg(slot order by name) as common from named
@@ -56,10 +58,13 @@ export async function commonValues(
 }
 
 /** A new type may print the same value with quotes, with more zeros or with a time zone. */
+export function plainSql(cell: string): string {
+  const text = `replace(btrim(${cell}, '"'), '+00:00', '')`;
+  return `case when ${text} ~ '^-?[0-9]+[.][0-9]+$' then rtrim(rtrim(${text}, '0'), '.') else ${text} end`;
+}
+
 function restSql(cells: string, slots: string): string {
-  const text = `replace(btrim((${cells})[slot], '"'), '+00:00', '')`;
-  return `array(select case when one ~ '^-?[0-9]+[.][0-9]+$' then rtrim(rtrim(one, '0'), '.') else one end
-    from unnest(${slots}) as slot, ${text} as one)`;
+  return `array(select ${plainSql(`(${cells})[slot]`)} from unnest(${slots}) as slot)`;
 }
 
 function otherSlots(kinds: Kinds, { tableId, slots, key }: Event): number[] {

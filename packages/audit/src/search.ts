@@ -137,6 +137,11 @@ export function someListedSql(clues: Clues): string {
     ) as n, ${EVENT} offset 0)`;
 }
 
+/** Like `eventsSql`, for a statement that needs only one event of a long list. It repeats events. */
+export function anyEventSql(clues: Clues): string {
+  return `(select * from ${someListedSql(clues)} as e union all select * from ${eventsSql(clues)} as e)`;
+}
+
 /** It has each `number` once, and its `id` if that is at hand. */
 function proposedSql(clues: Clues, low: string, high: string): string {
   const { values, tags, lists, lacking } = clues;

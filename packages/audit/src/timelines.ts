@@ -1,14 +1,16 @@
 /** Reads when each table was compared, emptied or rebuilt. All times are the ids of events. */
 import type { Query } from "./database.js";
 import type { Kinds } from "./kinds.js";
-import { actionClues, eventsSql } from "./search.js";
+import { actionClues, anyEventSql, eventsSql, type Ids } from "./search.js";
+
+const NEVER = Number.MAX_SAFE_INTEGER;
 
 /** A table has taken the name of another, and so may have got its rows. */
 export interface Rebuild {
   /** The ids of the old and of the new table. */
   readonly from: number;
   readonly to: number;
-  /** The log has watched the new table since `first`, and has had all its rows since `end`. */
+  /** The log has watched the new table since `first`, and it has got no old row since `end`. */
   readonly first: number;
   readonly end: number;
 }
@@ -26,6 +28,7 @@ export type Timelines = ReadonlyMap<number | null, Timeline>;
 
 interface Notices extends Pick<Timeline, "settled" | "truncated"> {
   readonly id: number;
+  readonly dropped: number | null;
   readonly firstName: string | null;
   readonly names: readonly string[];
 }
@@ -34,22 +37,35 @@ export async function readTimelines(slowQuery: Query, { tables }: Kinds): Promis
   const idsOf = (what: string): string => `coalesce(json_agg(id order by id) filter (where what = '${what}'), '[]')`;
   const all = await slowQuery<Notices>(
     `select table_id as id, ${idsOf("settled")} as settled, ${idsOf("truncate")} as truncated,
+       min(id) filter (where what = 'drop') as dropped,
        min(table_name) filter (where what = 'watch') as "firstName", array_agg(distinct table_name) as names
-     from ${eventsSql(actionClues("watch", "alter", "settled", "truncate"))} as e
-     where table_id is not null and (what in ('watch', 'alter', 'settled') or what = 'truncate' and copies = 0)
+     from ${eventsSql(actionClues("watch", "alter", "drop", "settled", "truncate"))} as e
+     where table_id is not null and (what in ('watch', 'alter', 'drop', 'settled') or what = 'truncate' and copies = 0)
      group by table_id order by table_id`,
   );
-  const rebuilds = all.flatMap(({ id: to, firstName, settled: [end = Number.MAX_SAFE_INTEGER] }) => {
+  const rebuilds: Rebuild[] = [];
+  for (const { id: to, firstName, settled } of all) {
     const table = tables.get(to);
     const old = all.findLast(
       ({ id, names }) => id < to && tables.get(id)?.family === table?.family && names.includes(firstName ?? ""),
     );
-    return old && table ? { from: old.id, to, first: table.floor, end } : [];
-  });
+    if (old === undefined || table === undefined) continue;
+    const baseline = { first: table.floor, end: settled[0] ?? NEVER };
+    const dropped = old.dropped ?? NEVER;
+    // A table that has begun empty can be filled as long as the old one exists.
+    const isFilledLater = dropped > baseline.end && !(await hasRowEvent(slowQuery, to, baseline));
+    rebuilds.push({ from: old.id, to, ...baseline, ...(isFilledLater && { end: dropped }) });
+  }
   return new Map(
     all.map(({ id, settled, truncated }) => {
       const origin = rebuilds.find(({ to }) => to === id);
       return [id, { settled, truncated, origin, rebuilds: rebuilds.filter(({ from }) => from === id) }];
     }),
   );
+}
+
+async function hasRowEvent(query: Query, tableId: number, ids: Ids): Promise<boolean> {
+  const sql = `select from ${anyEventSql({ lists: [tableId], isAnyDepth: true, ids: [ids] })} as e
+    where table_id = ${tableId} and id < ${ids.end} and to_tag is not null limit 1`;
+  return (await query(sql)).length > 0;
 }

@@ -187,6 +187,15 @@ describe.concurrent("a row without a person", () => {
     },
   );
 
+  test("is named if it gets its person on the way into a table that has begun empty", async () => {
+    const { audit, app } = await newShop(null);
+    await app.query(`alter table orders rename to old;
+      create table orders (like old including all, foreign key (customer) references customers)`);
+    await audit.baseline();
+    await app.query("insert into orders select id, 17, street from old; drop table old; delete from orders");
+    expect(await leftBy(audit)).toEqual(["lost-link"]);
+  });
+
   test("is not suspected after a comparison that has only removed rows", async () => {
     const { audit, app, owner, open } = await newShop(null);
     await app.query(`create table parcels (like orders including all, foreign key (customer) references customers)

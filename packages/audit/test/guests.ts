@@ -16,3 +16,10 @@ export async function streetsIn(owner) {
   const { rows } = await owner.query("select string_agg(e::text, '') as text from sealane_audit.events as e");
   return [...new Set(rows[0].text.match(/\w+(?= Street)/g))].sort();
 }
+
+/** Makes one case for each combination of these values. */
+export const combine = (choices) =>
+  Object.entries(choices).reduce(
+    (cases, [name, values]) => cases.flatMap((each) => values.map((value) => ({ ...each, [name]: value }))),
+    [{}],
+  );

@@ -3,7 +3,7 @@
  * An erasure may report success only if the log no longer has the address of that row.
  */
 import { describe, expect, test } from "vitest";
-import { ALL, leftBy, streetsIn, tables } from "./guests.js";
+import { ALL, combine, leftBy, streetsIn, tables } from "./guests.js";
 import { useServer } from "./server.js";
 
 const columns = (key) => `(id int ${key}, customer int references customers on delete set null, street text)`;
@@ -34,11 +34,6 @@ const CHANGES = {
   "keeps its rows": {},
 };
 const WRITES = ["", "update orders set street = street || '!'", "delete from orders"];
-const combine = (choices) =>
-  Object.entries(choices).reduce(
-    (cases, [name, values]) => cases.flatMap((each) => values.map((value) => ({ ...each, [name]: value }))),
-    [{}],
-  );
 
 describe("an erasure after a migration", () => {
   const { newDatabase } = useServer();
@@ -61,7 +56,7 @@ describe("an erasure after a migration", () => {
     await audit.baseline();
     await app.query(`${before}; ${MIGRATIONS[each.migration](person, each.street, each.key)}; ${each.write}`);
     await audit.baseline();
-    await app.query(`${after}; delete from orders; create table if not exists old (); delete from old`);
+    await app.query(`${after}; delete from orders; ${each.migration.includes("beside") ? "delete from old" : ""}`);
 
     const options = { ...ALL, keep: ["new-key"] };
     await leftBy(audit, options);
