@@ -260,13 +260,8 @@ function recordIn(event: Facts, cells: readonly Cell[]) {
   );
   // A comparison copies the former person from an earlier event, which may have had other settings.
   const isCopied = (what === "found" || what === "baseline") && labelled.some(({ isReadable }) => isReadable);
-  // If that setting's column is gone, nothing else may show whose the old row was.
-  const hidden = cells.filter(({ column, isReadable }) => column.role === "former" && !isReadable);
-  const isShown = cells.some(({ column, values }) =>
-    values.some((each) => each !== null && (column.role === "person" || (column.role === "former" && each === all[1]))),
-  );
-  if (isCopied && all[0] === null && all[1] != null && !isShown && hidden.length > 0)
-    return { recorded: all, sources: hidden };
+  const hidden = isCopied ? hiddenSources(all, cells) : undefined;
+  if (hidden !== undefined) return { recorded: all, sources: hidden };
   const recorded = isCopied ? all.slice(0, 1) : all;
   const fitting = labelled.filter(({ column, isReadable, values }) =>
     isReadable ? recorded.every((each) => each === null || values.includes(each)) : column.role !== "other",
@@ -274,6 +269,21 @@ function recordIn(event: Facts, cells: readonly Cell[]) {
   const chosen = fitting.filter(({ column }) => column.role !== "other");
   // Release 0.4.0 did not remember a column that was no longer the person.
   return { recorded, sources: chosen.length > 0 ? chosen : fitting };
+}
+
+/**
+ * If the column of a copied person is gone, only that copy may show whose the old row was.
+ * @returns The columns that can have had it, or undefined if the event shows a person otherwise.
+ */
+function hiddenSources([after, before]: readonly (string | null)[], cells: readonly Cell[]): Cell[] | undefined {
+  if (after !== null || before == null) return undefined;
+  const hidden = cells.filter(({ column, isReadable }) => column.role !== "other" && !isReadable);
+  const isShown = cells.some(({ column: { role }, values }) =>
+    role === "person"
+      ? values.some((each) => each !== null)
+      : values.includes(before) && (role === "former" || hidden.length === 0),
+  );
+  return isShown ? undefined : hidden;
 }
 
 function unreadable(table: Table, event: Facts, cells: readonly Cell[]): Claim[] {

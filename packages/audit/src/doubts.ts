@@ -59,7 +59,7 @@ export async function nameDoubts(
   return withPartners(needed, chosen, pairs);
 }
 
-/** If one event of a pair stays, the next call needs the other to see that their row is not lost. */
+/** If one event of a pair stays, the next call needs the other to see that no row is lost. */
 function withPartners(leads: readonly Match[], chosen: Findings["chosen"], pairs: Ownerless<Match>["pairs"]): Match[] {
   const going = new Set([...chosen.keys()].map(({ id }) => id));
   for (const { id } of leads) going.delete(id);

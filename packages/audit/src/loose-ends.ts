@@ -24,7 +24,7 @@ export interface LooseEnd {
 export function looseEndsOf(tag: string, events: readonly RowEvent[], timeline: Timeline): LooseEnd[] {
   const { origin, rebuilds, truncated } = timeline;
   const ends: LooseEnd[] = [];
-  /** The last event of each row that has the tag, and the writes of rows that the log has lacked. */
+  /** The last event of each row that has the tag, and the writes of rows that the log lacked. */
   let [rows, early]: [RowEvent[], RowEvent[]] = [[], []];
   for (const [index, event] of events.entries()) {
     const [from, to] = event.tags;

@@ -16,7 +16,7 @@ import { DIRECTIONS, type Direction, type RowEvent, type Seam } from "./tag-even
 /** Both have the ids of the person's events. */
 export interface Followed {
   readonly lost: Set<number>;
-  /** Each pair shows one row on both sides of a migration. One of them alone would count as lost. */
+  /** Each pair shows one row on both sides of a migration. One alone would count as lost. */
   readonly pairs: [number, number][];
 }
 
@@ -57,7 +57,7 @@ function ownerOn(kinds: Kinds, event: RowEvent, side: Direction): string | null 
   return ownersIn(kinds, event)?.[DIRECTIONS.indexOf(side)] ?? null;
 }
 
-/** The person's event at this seam, if the key is that of another person's row on its other side. */
+/** The person's event at this seam, if the key is another person's on its other side. */
 function besideStranger(kinds: Kinds, { previous, next }: Seam, isOwn: IsOwn): RowEvent[] {
   const sides: [RowEvent, Direction][] = [
     [next.what === "found" ? next : (previous ?? next), "later"],
@@ -97,7 +97,7 @@ async function mayContinue(slowQuery: Query, { cause, side }: LooseEnd, tables: 
   return (await slowQuery(sql, cause.id, cause.tableId)).length > 0;
 }
 
-/** Makes a function that lists the tables with ownerless events, among those with an event's tags. */
+/** @returns A function that lists the tables of an event's family that have ownerless events. */
 function ownerlessTables(slowQuery: Query, { tables }: Kinds): (event: RowEvent) => Promise<number[]> {
   const answers = new Map<number, boolean>();
   return async ({ tableId }) => {

@@ -42,7 +42,10 @@ export async function readLinks(slowQuery: Query, kinds: Kinds): Promise<LinksOf
       const keys = values.map((value) => ({ kind: column.kind, value }));
       if (isOwnKey(column)) return [{ keys, by: "root" }];
       // Only a migration or a gap changes a row without its trigger.
-      const isUnseen = blind.includes(column) || (event.what === "found" && column.role !== "other");
+      const isUnseen =
+        blind.includes(column) ||
+        (column.root === undefined && mayBeRoot(column)) ||
+        (event.what === "found" && column.role !== "other");
       return isUnseen ? [{ keys, by: "change" }] : [];
     });
     const kind = rootColumn(kinds, event)?.kind;
@@ -91,7 +94,12 @@ export function rootColumn({ tables }: Kinds, { tableId }: Facts): Column | unde
   return [...[...tables.values()].filter(({ family }) => family === own?.family), own ?? []]
     .flat()
     .flatMap(({ columns }) => columns)
-    .findLast(({ role, root, table }) => role !== "other" && root?.table === table);
+    .findLast(mayBeRoot);
+}
+
+/** The catalog proves no root for the key of a table that has existed beside its predecessor. */
+function mayBeRoot({ role, root, table, isUnique }: Column): boolean {
+  return role !== "other" && (root === undefined ? isUnique : root.table === table);
 }
 
 function rewrites(kinds: Kinds, kind: Kind, event: Facts, twins: Twins): Link[] {

@@ -29,7 +29,7 @@ export const COMPARISON = `with notices as (
 /** Events of the rows that may be the same one. It is "any" if the log cannot name them. */
 export type Twins = readonly Facts[] | "any";
 
-/** @returns A function for the events of a table of persons. It has one result for each migration. */
+/** @returns A function for the events of a table of persons. It has a result per migration. */
 export function twinFinder(slowQuery: Query, kinds: Kinds, timelines: Timelines): (event: Event) => Promise<Twins[]> {
   const edges = new Map<string, number | undefined>();
   return async (event) => {

@@ -137,7 +137,7 @@ export function someListedSql(clues: Clues): string {
     ) as n, ${EVENT} offset 0)`;
 }
 
-/** Like `eventsSql`, for a statement that needs only one event of a long list. It repeats events. */
+/** Like `eventsSql`, for a statement that needs one event of a long list. It repeats some. */
 export function anyEventSql(clues: Clues): string {
   return `(select * from ${someListedSql(clues)} as e union all select * from ${eventsSql(clues)} as e)`;
 }

@@ -87,6 +87,15 @@ describe("a person with a new key", () => {
     });
   });
 
+  test("is followed through an update of a key for which the catalog proves no kind", async () => {
+    const { audit } = await migrated([
+      `${UNLINK}; alter table customers rename to old; create table customers (like old including all)`,
+      "insert into customers table old; drop table old",
+      `update customers set id = id + 100; ${DELETE}`,
+    ]);
+    expect(await leftBy(audit)).toContain("new-key");
+  });
+
   test("can be put on hold before the comparison", async () => {
     const { audit } = await migrated([IN_PLACE]);
     await audit.hold("case", { person: KEYS.new, kind: "customers" });
