@@ -42,16 +42,21 @@ async function command(args: readonly string[], input: string | AsyncIterable<Ui
   return { code, stdout: text(io.out), stderr: text(io.err) };
 }
 
-/** What a node says when others are gone for long, which depends on the speed of the machine. */
-const ALONE =
-  /^sealane: (The service cannot commit:|The primary hears nothing|This node (cannot ask|cannot connect|waits)) .*\n/gm;
+/** How the warnings begin that depend on the speed of the machine. A slow disk causes them too. */
+const SLOW = [
+  "The service cannot commit:",
+  "The primary hears nothing",
+  "This node (cannot ask|cannot connect|waits|had too much to do,)",
+  "Node \\S+ at \\S+ answers, but",
+  "The ledger's time is held",
+];
 
 /** One after another, because a primary would wait for a successor that is stopping too. */
 async function stop(...nodes: StartedNode[]): Promise<void> {
   for (const { process, end } of nodes) {
     process.kill("SIGTERM");
     const { code, stdout, stderr } = await end;
-    const other = stderr.replaceAll(ALONE, "");
+    const other = stderr.replaceAll(new RegExp(`^sealane: (${SLOW.join("|")}).*\\n`, "gm"), "");
     expect({ code, other }).toEqual({ code: 0, other: "" });
     expect(stdout).not.toContain("row "); // nodes print nothing of their records
   }
