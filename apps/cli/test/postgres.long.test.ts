@@ -111,6 +111,7 @@ test("certificates, passwords, hosts and variables work as in psql", async () =>
     ["user=carded sslmode=verify-ca", home],
     ["postgres://", { PGSSLMODE: "verify-ca", PGSSLROOTCERT: `${dir}/ca.crt` }],
     ["postgres://?ssl=true", { PGSSLMODE: "disable" }],
+    "template1",
     ["service=shop", { PGSSLMODE: "require" }],
     ["user = scram", home],
     `sslmode=require ${TRUST} sslcrl=${dir}/empty.crl ssl_max_protocol_version=TLSv1.2`,

@@ -51,11 +51,14 @@ const MODES: Parameters = {
   "requiressl=0": "prefer",
 };
 const URI = /^postgres(?:ql)?:\/\/(?:([^:/]*)(?::([^/]*))?@)?([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/s;
+/** libpq takes any other text as a name too. But a mistyped URI would send its password to a server. */
+const DATABASE_NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*$/u;
 const HOST = /^(?:\[([^\]]+)\]|([^:[]*))(?::(\d*))?$/;
 const PAIR = /\s*(\w+)\s*=\s*(?:'((?:[^'\\]|\\.)*)'|(?!['\s])((?:[^\s\\]|\\.)*))\s*/gsy;
 
-/** Takes a URI, or pairs such as `host=db dbname='my shop'`. */
+/** Takes a URI, the name of a database, or pairs such as `host=db dbname='my shop'`. */
 export function parseConnectionString(text: string): Parameters {
+  if (DATABASE_NAME.test(text)) return { dbname: text };
   const pairs = URI.test(text) ? pairsOfUri(text) : pairsOf(text);
   return Object.fromEntries(
     pairs.map(([name, value]) => {
