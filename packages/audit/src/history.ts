@@ -1,11 +1,12 @@
 /** Finds the events of one row. */
 
 import { eventText } from "@sealane/receipt/audit";
+import type { Query } from "./database.js";
 import { isWhole, type Stored, seal } from "./event.js";
 import type { OpenLog } from "./log.js";
 import { isMigrated } from "./migrated.js";
 import { OtherTags, TAG_NOTICES } from "./other-tags.js";
-import { actionClues, search } from "./search.js";
+import { actionClues, eventsSql, search } from "./search.js";
 import { storedAt } from "./stored.js";
 import { type Key, type Subject, tagOf } from "./subject.js";
 
@@ -48,18 +49,18 @@ export async function* historyOf(
 
 /** The ids ascend. The index finds those below the first event that has no number yet. */
 async function* idsOf({ query, signal }: OpenLog, subject: Subject, tag: string): AsyncGenerator<readonly number[]> {
-  const where = `table_id = any(array(select id from tables where id = ${subject.id} or settings->>'table' = $4))
+  const hasIndex = await isMigrated(query);
+  const where = `table_id = any('{${await tablesCalled(query, subject, hasIndex)}}'::int[])
     and case when notice is not null then what = any('{${TAG_NOTICES}}')
       else decode($3, 'base64') in (from_tag, to_tag) or (what = 'truncate' and copies = 0) end`;
   const bounds = `select numbered, coalesce((select waiting(1)), high + 1) as "firstWaiting" from state`;
-  const hasIndex = await isMigrated(query);
   const packed = `union all select id from packed_among(int8range($1::bigint, $2::bigint)) where ${where}`;
   const [{ numbered = 0, firstWaiting = 0 } = {}] = hasIndex
     ? await query<{ numbered: number; firstWaiting: number }>(bounds)
     : [];
   const clues = { ...actionClues("truncate", ...TAG_NOTICES), tags: "array[encode(decode($3, 'base64'), 'hex')]" };
   const ids: number[] = [];
-  for await (const found of search(query, numbered, { where, clues }, tag, subject.table)) {
+  for await (const found of search(query, numbered, { where, clues }, tag)) {
     signal.throwIfAborted();
     for (const { id } of found) if (id < firstWaiting) ids.push(id);
   }
@@ -73,11 +74,24 @@ async function* idsOf({ query, signal }: OpenLog, subject: Subject, tag: string)
       first,
       first + SEARCH_IDS_MAX,
       tag,
-      subject.table,
     );
     yield step?.ids ?? [];
     first = step?.next ?? null;
   }
+}
+
+/** The ids of all tables that have had this name. A rebuild often renames the old one. */
+async function tablesCalled(query: Query, { id, table }: Subject, hasIndex: boolean): Promise<number[]> {
+  const notices = hasIndex
+    ? eventsSql(actionClues("watch", "alter"))
+    : "(select * from events where id = any(array(select floor from tables)))";
+  const tables = await query<{ id: number }>(
+    `select id from tables where id = $1::int or settings->>'table' = $2
+     union select table_id from ${notices} as e where what in ('watch', 'alter') and notice is not null and table_name = $2`,
+    id,
+    table,
+  );
+  return tables.map((each) => each.id);
 }
 
 /** An event that was overtaken belongs before the one that has changed its row. */
