@@ -154,14 +154,28 @@ export function ownersIn(kinds: Kinds, event: Facts): readonly (string | null)[]
   if (table === undefined || (event.slots ?? event.oldNames) === null) return undefined;
   const cells = table.columns.map((column, index) => cellOf(event, column, index));
   const current = cells.find(({ column }) => column.role === "person");
-  const owners = [current?.values, recordIn(event, cells).recorded].find((own) => own?.some((each) => each !== null));
+  const owners = [current?.values, recordIn(table, event, cells).recorded].find((own) =>
+    own?.some((each) => each !== null),
+  );
   return owners ?? (unreadable(table, event, cells).length === 0 ? [] : undefined);
+}
+
+/** Whether only a dropped column shows the person after this event, and a new one has its role. */
+export function hasLostColumn(kinds: Kinds, event: Facts): boolean {
+  const table = kinds.tables.get(event.tableId ?? 0);
+  const cells = cellsIn(kinds, event);
+  const current = cells.find(({ column }) => column.role === "person");
+  if (table === undefined || current === undefined || current.values[0] != null) return false;
+  const { recorded, sources } = recordIn(table, event, cells);
+  return recorded[0] != null && sources.length > 0 && sources.every(({ column }) => !column.isPresent);
 }
 
 /** The columns in which an event has replaced one value by another, each with both values. */
 export function replacedIn(kinds: Kinds, event: Facts): { column: Column; values: string[] }[] {
+  const table = kinds.tables.get(event.tableId ?? 0);
+  if (table === undefined) return [];
   const cells = cellsIn(kinds, event);
-  const { recorded, sources } = recordIn(event, cells);
+  const { recorded, sources } = recordIn(table, event, cells);
   return cells.flatMap((cell) => {
     const both = !cell.isReadable && sources.includes(cell) ? recorded : cell.values;
     const values = [...new Set(both)].filter((value) => value !== null);
@@ -200,7 +214,7 @@ export interface Cell {
 function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Claim[] {
   const cells = table.columns.map((column, index) => cellOf(event, column, index));
   const current = cells.find(({ column }) => column.role === "person");
-  const { recorded, sources } = recordIn(event, cells);
+  const { recorded, sources } = recordIn(table, event, cells);
   const [source] = sources;
   const hasRecord = recorded.some((each) => each !== null);
   const hasOwner = current?.values.some((each) => each !== null) === true;
@@ -220,7 +234,8 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
     const kind = isClear ? source.column.kind : kinds.unknown(table.table, event.label);
     if (current !== undefined && isClear && sources.includes(current))
       claims.push(...own(kind, current.isReadable ? current.values : recorded, current.column));
-    else if (current === undefined || !hasOwner) claims.push(...own(kind, recorded));
+    else if (current === undefined || !hasOwner)
+      claims.push(...own(kind, recorded, isClear ? source.column : undefined));
     else if (isClear && sources.every(({ column }) => isReplacedBy(column, current.column)))
       claims.push(...disputed(kind, recorded), ...own(kind, current.values, current.column));
     else claims.push(...disputed(kind, recorded), ...disputed(current.column.kind, current.values));
@@ -252,7 +267,7 @@ export function isOwnKey({ root, table, name }: Column): boolean {
 }
 
 /** The persons that the trigger has recorded, and the columns from which it can have taken them. */
-function recordIn(event: Facts, cells: readonly Cell[]) {
+function recordIn(table: Table, event: Facts, cells: readonly Cell[]) {
   const { persons, isErasable, label, what } = event;
   const all = isErasable ? (persons ?? []) : [];
   const labelled = cells.filter(({ column }) =>
@@ -267,8 +282,15 @@ function recordIn(event: Facts, cells: readonly Cell[]) {
     isReadable ? recorded.every((each) => each === null || values.includes(each)) : column.role !== "other",
   );
   const chosen = fitting.filter(({ column }) => column.role !== "other");
+  const existing = chosen.filter(({ column }) => mayHaveHad(table, event, column));
   // Release 0.4.0 did not remember a column that was no longer the person.
-  return { recorded, sources: chosen.length > 0 ? chosen : fitting };
+  return { recorded, sources: [existing, chosen].find(({ length }) => length > 0) ?? fitting };
+}
+
+/** Whether the column can have existed at the time of the event. */
+function mayHaveHad({ omittedNames }: Table, { slots, width }: Facts, { slot, name, isPresent }: Column): boolean {
+  if (slots === null || width === null || slots.includes(slot)) return true;
+  return slot <= width && (isPresent || omittedNames.includes(name));
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Names the events that may be a person's, although they do not have the value that is erased. */
 import { type Changed, nameChangedKeys, nameNewKeys } from "./changed-keys.js";
 import type { Choice } from "./choose.js";
-import { type Claim, type Facts, hasPassed, ownersIn } from "./claims.js";
+import { type Claim, type Facts, hasLostColumn, hasPassed, ownersIn } from "./claims.js";
 import { currentAmong, unsettledAmong } from "./current-rows.js";
 import { tablesWithCutLinks } from "./cut-links.js";
 import { nameIndirect, readUnjudged } from "./indirect.js";
@@ -45,12 +45,15 @@ export async function nameDoubts(
   const underOtherValues = await nameOtherValues(log, kinds, findings, answers, left);
   const earlier = await nameEarlierEvents(log, kinds, findings, left);
   const { person, chosen, last } = findings;
-  const { beside, pairs } = await ownerlessBeside(log, kinds, last, [...chosen.keys()], [person]);
+  const { beside, pairs, otherTables } = await ownerlessBeside(log, kinds, last, [...chosen.keys()], [person]);
   const ownerless = await decideOwnerless(log, kinds, { chosen, beside }, answers, left);
+  for (const id of otherTables) left.add(answers.withoutPerson === "keep" ? "kept" : "lost-link", id, undefined, 0);
+  const stranded = await nameStranded(log, kinds, findings, answers, left);
   const unsettled = await nameUnsettled(log, kinds, findings, left);
   const leads = [
     ...underOtherValues,
     ...earlier,
+    ...stranded,
     ...unsettled,
     ...(await nameOtherTables(log, kinds, findings, answers, left)),
   ];
@@ -158,6 +161,23 @@ async function decideOwnerless(
     }
   }
   return [...chosen.keys()].filter((event) => beside.has(event) || event.claims.length === 0);
+}
+
+/** A row loses its person without any event if a migration replaces that column by an empty one. */
+async function nameStranded(
+  log: OpenLog,
+  kinds: Kinds,
+  { chosen }: Findings,
+  { withoutPerson }: Answers,
+  left: Leftovers,
+): Promise<Match[]> {
+  const candidates = [...chosen].flatMap(([event, claim]) =>
+    !hasPassed(claim) && hasLostColumn(kinds, event) ? event : [],
+  );
+  const current = await currentAmong(log, kinds, candidates);
+  const stranded = candidates.filter(({ id }) => current.has(id));
+  for (const { tableId } of stranded) left.add(withoutPerson === "keep" ? "kept" : "undeleted", tableId, undefined, 0);
+  return withoutPerson === "keep" || left.keeps("undeleted") ? [] : stranded;
 }
 
 /** The next comparison needs the last version of a row, to show a change of its person or key. */

@@ -108,7 +108,7 @@ function refersIndirectly(table: Table, target: Kind, homes: ReadonlySet<string>
 function mayLeadTo(kinds: Kinds, { foreignKeys, lastRoots }: Table, { name, slot }: Column, target: Kind): string[] {
   const direct = kinds.rootsOf(target).map(({ table }) => table);
   const keys = foreignKeys.filter(({ columns, table }) => columns.includes(name) && !direct.includes(table));
-  const last = lastRoots?.[slot];
+  const last = lastRoots?.[slot]?.table;
   return [
     ...keys.flatMap((key) => [key.table, ...key.reaches]),
     ...(last == null || direct.includes(last) ? [] : [last]),

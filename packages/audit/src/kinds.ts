@@ -3,64 +3,15 @@
  * user can say so. A column of which neither has spoken is a kind of its own, and that is a guess.
  */
 import type { Query } from "./database.js";
-
-/** The unique column at which a chain of foreign keys ends. */
-interface Root {
-  readonly table: string;
-  /** The name of the table without its schema. */
-  readonly name: string;
-  readonly column: string;
-  readonly isPrimary: boolean;
-}
-
-/** What `naming_columns` in `sql/persons.ts` says about a column. */
-interface ColumnFacts {
-  readonly slot: number;
-  readonly name: string;
-  readonly role: "person" | "former" | "other";
-  readonly isPresent: boolean;
-  /** Whether a row in the log shows the value as a user names it, apart from padding. */
-  readonly isPlain: boolean;
-  readonly isPadded: boolean;
-  /** With a foreign key, it gives each person at most one row. */
-  readonly isUnique: boolean;
-  /** The `kind` in its new events, and in all that it has made. */
-  readonly label: string;
-  readonly labels: readonly string[];
-  readonly isStated: boolean;
-  readonly isMoved: boolean;
-  readonly roots: readonly (Root | null)[];
-}
-
-interface ForeignKey {
-  readonly columns: readonly string[];
-  /** The table that it names, and those to which foreign keys lead from there. */
-  readonly table: string;
-  readonly reaches: readonly string[];
-}
-
-interface TableFacts {
-  readonly id: number;
-  readonly table: string;
-  readonly names: readonly string[];
-  /** Tables that have taken their settings from each other have the same one. */
-  readonly family: string;
-  readonly isWatched: boolean;
-  readonly isNobodys: boolean;
-  /** The slots of its primary key, and those of the columns that events leave out. */
-  readonly key: readonly number[];
-  readonly omitted: readonly number[];
-  /** The id of its first event. */
-  readonly floor: number;
-  /** The tables to which its foreign keys have led while it had no person. */
-  readonly reaches: readonly string[];
-  readonly foreignKeys: readonly ForeignKey[];
-  /** For each slot that has been the person, the table of the last root that it has had. */
-  readonly lastRoots: Readonly<Record<number, string | null>> | null;
-  /** The tables to which foreign keys lead from the roots of its persons. */
-  readonly rootReaches: readonly string[];
-  readonly columns: readonly ColumnFacts[];
-}
+import {
+  type ColumnFacts,
+  idOf,
+  mayBeMixed,
+  type Root,
+  readTableFacts,
+  rootOf,
+  type TableFacts,
+} from "./table-facts.js";
 
 export interface Kind {
   readonly id: string;
@@ -87,27 +38,7 @@ export function personColumn(table: Table | undefined): Column | undefined {
 }
 
 export async function readKinds(query: Query): Promise<Kinds> {
-  return new Kinds(
-    await query<TableFacts>(
-      `select id, coalesce(case when ended is distinct from 'drop' then relation_of(t)::regclass::text end, settings->>'table') as table,
-         (select jsonb_object_agg(key, value->'root'->'table') from jsonb_each(settings->'persons')) as "lastRoots",
-         names, encode(sha256(convert_to(settings->>'secret', 'UTF8')), 'hex') as family,
-         ended is null as "isWatched", settings @> '{"isNobodys": true}' as "isNobodys", key_in(settings) as key, floor,
-         array(select jsonb_array_elements_text(settings->'reached') union
-           select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
-         array(select slot from columns_in(settings) where omit) as omitted,
-         array(select jsonb_build_object('columns', own, 'table', confrelid::regclass::text,
-             'reaches', array(select reached_from(confrelid)::regclass::text))
-           from (select distinct confrelid, array(select attname::text from pg_attribute
-               where attrelid = conrelid and attnum = any(conkey) order by 1) as own
-             from parts_of(relation_of(t)) join pg_constraint on conrelid = part and contype = 'f' and conparentid = 0
-             where ended is null) as each_key) as "foreignKeys",
-         array(select reached_from((root->>'oid')::oid)::regclass::text
-           from unnest(columns) as own, jsonb_array_elements(own->'roots') as root where own->>'role' <> 'other') as "rootReaches",
-         columns
-       from tables as t, naming_columns(t) as columns order by id`,
-    ),
-  );
+  return new Kinds(await readTableFacts(query));
 }
 
 export class Kinds {
@@ -119,8 +50,7 @@ export class Kinds {
   readonly #stated = new Map<string, Set<string>>();
   readonly #known = new Map<string, Kind>();
 
-  constructor(given: readonly TableFacts[]) {
-    const facts = withoutIdleKeys(given);
+  constructor(facts: readonly TableFacts[]) {
     this.#facts = facts;
     const all = facts.flatMap((table) => table.columns.map((column) => ({ table, column, root: rootOf(column) })));
     for (const { root } of all) if (root !== undefined) this.#roots.set(idOf(root), root);
@@ -275,36 +205,6 @@ export class Kinds {
     this.#known.set(key, known);
     return known;
   }
-}
-
-/** Most keys name no person. One counts only if a column of persons leads to it, or names it. */
-function withoutIdleKeys(tables: readonly TableFacts[]): TableFacts[] {
-  const persons = tables.flatMap(({ columns }) => columns.filter(({ role }) => role !== "other"));
-  const used = new Set(persons.flatMap(({ roots }) => roots.flatMap((root) => (root === null ? [] : idOf(root)))));
-  const stated = new Set(persons.flatMap(({ isStated, label }) => (isStated ? label : [])));
-  const isUsed = (root: Root) =>
-    used.has(idOf(root)) || stated.has(idOf(root)) || (root.isPrimary && stated.has(root.name));
-  return tables.map((table) => ({
-    ...table,
-    columns: table.columns.filter((column) => {
-      const root = rootOf(column);
-      return column.role !== "other" || (root !== undefined && isUsed(root));
-    }),
-  }));
-}
-
-/** Each tenant can have the same value in a part of a key, and a lost root may have become one. */
-function mayBeMixed({ key, lastRoots }: TableFacts, { slot, roots, isMoved, isPresent }: ColumnFacts): boolean {
-  const isPartOfKey = key.length > 1 && key.includes(slot);
-  return isMoved || isPartOfKey || (isPresent && lastRoots?.[slot] != null) || roots.filter(Boolean).length > 1;
-}
-
-function rootOf({ roots, isMoved }: ColumnFacts): Root | undefined {
-  return roots.length === 1 && !isMoved ? (roots[0] ?? undefined) : undefined;
-}
-
-function idOf({ table, column, isPrimary }: Root): string {
-  return isPrimary ? table : `${table}.${column}`;
 }
 
 function kindsOf(columns: readonly Column[]): Kind[] {

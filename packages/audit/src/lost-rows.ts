@@ -2,7 +2,7 @@
  * Follows the person's own rows through migrations (docs/spec/audit-log.md §5). A row that the log
  * cannot find on the other side of one may be there without a person.
  */
-import { ownersIn } from "./claims.js";
+import { type Facts, ownersIn } from "./claims.js";
 import type { Query } from "./database.js";
 import { type Kinds, personColumn, type Table } from "./kinds.js";
 import { joinEnds, type LooseEnd, looseEndsOf } from "./loose-ends.js";
@@ -53,6 +53,15 @@ export async function followOwnRows(
   return { lost, pairs };
 }
 
+/** Lists the other tables of these events' families that have ownerless events. */
+export async function tablesBeside(slowQuery: Query, kinds: Kinds, events: readonly Facts[]): Promise<Set<number>> {
+  const ownerlessAround = ownerlessTables(slowQuery, kinds);
+  const ids = new Set<number>();
+  for (const event of events) for (const id of await ownerlessAround(event)) ids.add(id);
+  for (const { tableId } of events) ids.delete(tableId ?? 0);
+  return ids;
+}
+
 function ownerOn(kinds: Kinds, event: RowEvent, side: Direction): string | null {
   return ownersIn(kinds, event)?.[DIRECTIONS.indexOf(side)] ?? null;
 }
@@ -98,7 +107,7 @@ async function mayContinue(slowQuery: Query, { cause, side }: LooseEnd, tables: 
 }
 
 /** @returns A function that lists the tables of an event's family that have ownerless events. */
-function ownerlessTables(slowQuery: Query, { tables }: Kinds): (event: RowEvent) => Promise<number[]> {
+function ownerlessTables(slowQuery: Query, { tables }: Kinds): (event: Facts) => Promise<number[]> {
   const answers = new Map<number, boolean>();
   return async ({ tableId }) => {
     const family = [...tables.values()].filter((table) => table.family === tables.get(tableId ?? 0)?.family);

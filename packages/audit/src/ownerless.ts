@@ -3,11 +3,11 @@
  * They may be the data of the person who had the row directly before or after that time.
  */
 
-import { cellsIn, type Facts, factsSql, oldColumnsOf } from "./claims.js";
+import { cellsIn, type Facts, factsSql, oldColumnsOf, ownersIn } from "./claims.js";
 import type { Query } from "./database.js";
 import type { Kinds } from "./kinds.js";
 import type { OpenLog } from "./log.js";
-import { type Followed, followOwnRows } from "./lost-rows.js";
+import { type Followed, followOwnRows, tablesBeside } from "./lost-rows.js";
 import { type Half, otherHalves } from "./moves.js";
 import { breaksAmong } from "./seams.js";
 import { search, textsSql } from "./search.js";
@@ -18,6 +18,8 @@ import { readTimelines, type Timeline } from "./timelines.js";
 export interface Ownerless<Own> extends Pick<Followed, "pairs"> {
   /** For each of the person's events that has an ownerless side, the events on that side. */
   readonly beside: ReadonlyMap<Own, Stretch>;
+  /** A cut stretch may continue in these other tables, such as a rebuilt one. */
+  readonly otherTables: ReadonlySet<number>;
 }
 
 /** @param keys - The values of the person. */
@@ -70,7 +72,8 @@ export async function ownerlessBeside<Own extends Event>(
     const { lost, pairs } = await followOwnRows(slowQuery, kinds, known, keys);
     for (const event of own.filter(({ id }) => lost.has(id)))
       beside.set(event, { events: beside.get(event)?.events ?? [], isCut: true });
-    return { beside, pairs };
+    const cut = [...beside].flatMap(([event, { isCut }]) => (isCut ? event : []));
+    return { beside, pairs, otherTables: await tablesBeside(slowQuery, kinds, cut) };
   }
 }
 
@@ -101,10 +104,16 @@ function byTable(tag: string, events: readonly RowEvent[]): Map<number | null, T
  * because a migration leaves no event for a row that is written again before the comparison.
  */
 function ownSides(kinds: Kinds, event: Facts, keys: readonly string[]): Direction[] {
-  const cell = cellsIn(kinds, event).find(({ column }) => column.role === "person");
+  const cells = cellsIn(kinds, event);
+  const cell = cells.find(({ column }) => column.role === "person");
   // If the tag covers the person, all events with that tag have the same one.
   if (cell === undefined || !event.key?.length || event.key.includes(cell.column.slot)) return [];
-  return DIRECTIONS.filter((_, index) => keys.some((key) => key === cell.values[index]));
+  const owners = ownersIn(kinds, event) ?? [];
+  // An earlier `person` that still exists says whose the next events are.
+  const former = cells.flatMap(({ column, values }) => (column.role === "former" && column.isPresent ? values : []));
+  return DIRECTIONS.filter((_, index) =>
+    keys.some((key) => key === cell.values[index] || (key === owners[index] && !former.includes(key))),
+  );
 }
 
 function wasMigrated(timeline: Timeline | undefined): boolean {

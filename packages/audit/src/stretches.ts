@@ -43,7 +43,7 @@ export function stretchFrom(kinds: Kinds, known: Known, border: Event, side: Dir
     for (const next of step) {
       if (next.id === border.id || reached.has(next.id)) continue;
       const hasNobody = ownersIn(kinds, next)?.every((owner) => owner === null) === true;
-      const belongs = hasNobody || (side === "later" && ownerlessSide(kinds, next) === "earlier");
+      const belongs = hasNobody || (side === "later" && endsStretch(kinds, event, next));
       if (mayHaveTwoRows(known, next) || known.breaks.has(Math.max(event.id, next.id))) {
         isCut ||= isOwnerless || belongs;
       } else if (belongs) {
@@ -65,6 +65,12 @@ export function ownerlessSide(kinds: Kinds, event: Facts): Direction | undefined
 export function sideOfHalf({ id }: Event, half: Half | undefined): Direction | undefined {
   if (half === undefined) return undefined;
   return half.id > id ? "later" : "earlier";
+}
+
+/** Whether `next` gives a row without a person to one. A backfill of a new column only seems to. */
+function endsStretch(kinds: Kinds, previous: Facts, next: Facts): boolean {
+  const [owner = null] = ownersIn(kinds, previous) ?? [];
+  return ownerlessSide(kinds, next) === "earlier" && (owner === null || next.persons?.[1] !== owner);
 }
 
 /** Whether the event may have the old values of one row, and the new values of another. */

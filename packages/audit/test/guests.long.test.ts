@@ -1,7 +1,9 @@
 /** Rows that get or lose their person without an event that shows both states. */
 import { describe, expect, test } from "vitest";
 import { ALL, leftBy, streetsIn, tables } from "./guests.js";
+import { erased } from "./reports.js";
 import { useServer } from "./server.js";
+import { listOf } from "./terms.js";
 
 const migrate = (sql) => `alter table orders alter customer type bigint using ${sql}`;
 const rebuild = (sql) => `create table copy (like orders including all, foreign key (customer) references customers);
@@ -193,7 +195,22 @@ describe.concurrent("a row without a person", () => {
       create table orders (like old including all, foreign key (customer) references customers)`);
     await audit.baseline();
     await app.query("insert into orders select id, 17, street from old; drop table old; delete from orders");
-    expect(await leftBy(audit)).toEqual(["lost-link"]);
+    expect(await leftBy(audit)).toEqual(["lost-link", "lost-link"]);
+  });
+
+  test("is named in each table that may have it after a rebuild", async () => {
+    const { audit, app } = await newShop(17);
+    await app.query(`delete from customers where id = 17; ${rebuild("customer").replace("drop table orders", "alter table orders rename to old")};
+      drop table old`);
+    await audit.baseline();
+    await app.query("delete from orders");
+    const { left } = await erased(audit, "17", { ...ALL, kind: "customers" });
+    expect(left.map(({ why, table }) => `${why} ${table}`)).toEqual([
+      "lost-link public.old",
+      "lost-link public.orders",
+    ]);
+    const history = await listOf(audit.history("orders", 1));
+    expect(history.map(({ text }) => JSON.parse(text).what)).toEqual(["baseline", "update", "baseline", "delete"]);
   });
 
   test("is not suspected after a comparison that has only removed rows", async () => {

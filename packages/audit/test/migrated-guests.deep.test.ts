@@ -10,12 +10,18 @@ const columns = (key) => `(id int ${key}, customer int references customers on d
 const rewrite = (id) => (person, street) =>
   `alter table orders alter customer type bigint using ${person}, alter street type text using ${street}, ${id}`;
 const fill = (to, from, person, street) => `insert into ${to} select id, ${person}, ${street} from ${from}`;
+const SWAP = `alter table orders drop constraint orders_customer_fkey; alter table orders drop customer;
+  alter table orders rename next to customer; alter table orders add foreign key (customer) references customers`;
 const MIGRATIONS = {
   "the same keys": rewrite("alter id type bigint"),
   "a new type of key": rewrite("alter id type text"),
   "shifted keys": rewrite("alter id type int using id + 1"),
   "rotated keys": rewrite("alter id type int using id % 4 + 1"),
   "a dropped key": rewrite("drop id"),
+  "a column that is filled": (person, street) =>
+    `alter table orders add next bigint; update orders set next = ${person}, street = ${street}; ${SWAP}`,
+  "a column that is rewritten": (person, street) => `alter table orders add next bigint;
+    alter table orders alter next type bigint using ${person}, alter street type text using ${street}; ${SWAP}`,
   "a renamed copy": (person, street, key) => `create table copy ${columns(key)};
     ${fill("copy", "orders", person, street)}; drop table orders; alter table copy rename to orders`,
   "a copy beside the old table": (person, street, key) => `create table copy ${columns(key)};
@@ -64,7 +70,10 @@ describe("an erasure after a migration", () => {
     const streets = await streetsIn(owner);
     expect(streets).toEqual(expect.arrayContaining(["Ash", "Fir", ...(hasOak ? [] : ["Oak"])]));
     if (streets.includes("Elm") || (hasOak && streets.includes("Oak"))) expect(left).toContain("lost-link");
-    const isPlain = each.street === "street" && !/shifted|rotated/.test(each.migration);
+    // Without a key, a backfill gives each row three new tags before the comparison.
+    const isRetagged =
+      /shifted|rotated/.test(each.migration) || (!each.key && each.migration.includes("column that is filled"));
+    const isPlain = each.street === "street" && !isRetagged;
     if (each.change === "keeps its rows" && isPlain) expect(left).toEqual([]);
   });
 });
