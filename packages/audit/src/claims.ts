@@ -8,6 +8,7 @@ import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import { type Clues, NO_SLOTS, scopeOf, textsSql } from "./search.js";
 import { fold, foldSql } from "./spellings.js";
 import { LIST, SCOPE } from "./sql/indexing.js";
+import { isReplacedBy } from "./table-facts.js";
 
 export const HAS_CONTENT = `case when e.digest is null then coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head} else e.event is not null end`;
 
@@ -49,7 +50,7 @@ export interface Claim {
    * - `unassigned`: a column has the value, and no setting gives the event to anybody.
    * - `aliased`: the value is unique to the row, but another column is its person.
    * - `similar`: the event is `otherValue`'s, which is another spelling of the value.
-   * - `mention`: the event is not this person's, and has the value in a foreign key or in `who`.
+   * - `mention`: the event has the value only in a foreign key or in `who`.
    * - `unreadable`: the event has no person, and lacks the column that would show it.
    */
   readonly type: "own" | "disputed" | "unassigned" | "aliased" | "similar" | "mention" | "unreadable";
@@ -228,19 +229,23 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
   const disputed = (kind: Kind, values: readonly (string | null)[]): Claim[] =>
     values.includes(value) ? [{ type: "disputed", kind }] : [];
 
+  const kindOf = (column: Column): Kind => kinds.inEvent(table, column, event.label);
+  const hasTakenOver = (next: Column): boolean =>
+    sources.every(({ column }) => column.kind === next.kind && isReplacedBy(table, column, next));
+
   const claims: Claim[] = [];
   if (hasRecord) {
     const isClear = source !== undefined && sources.every(({ column }) => column.kind === source.column.kind);
-    const kind = isClear ? source.column.kind : kinds.unknown(table.table, event.label);
+    const kind = isClear ? kindOf(source.column) : kinds.unknown(table.table, event.label);
     if (current !== undefined && isClear && sources.includes(current))
       claims.push(...own(kind, current.isReadable ? current.values : recorded, current.column));
     else if (current === undefined || !hasOwner)
       claims.push(...own(kind, recorded, isClear ? source.column : undefined));
-    else if (isClear && sources.every(({ column }) => isReplacedBy(column, current.column)))
+    else if (isClear && hasTakenOver(current.column))
       claims.push(...disputed(kind, recorded), ...own(kind, current.values, current.column));
-    else claims.push(...disputed(kind, recorded), ...disputed(current.column.kind, current.values));
+    else claims.push(...disputed(kind, recorded), ...disputed(kindOf(current.column), current.values));
   } else if (current !== undefined && hasOwner)
-    claims.push(...own(current.column.kind, current.values, current.column));
+    claims.push(...own(kindOf(current.column), current.values, current.column));
   else claims.push(...unreadable(table, event, cells));
 
   for (const { column, values } of cells) {
@@ -249,17 +254,14 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
     const isRival = column.role === "former" && hasRecord && !sources.some((each) => each.column === column);
     if (isRival && current === undefined) claims.push(...disputed(column.kind, values));
     const isDecided = column.role === "other" && (current !== undefined || table.isNobodys);
-    const plain = hasRecord || hasOwner || isDecided ? "mention" : "unassigned";
+    // No setting can make a dropped column the person again.
+    const open = column.isPresent ? "unassigned" : "disputed";
+    const plain = hasRecord || hasOwner || isDecided ? "mention" : open;
     const type =
       plain === "mention" && (isOwnKey(column) || (column.isUnique && current !== undefined)) ? "aliased" : plain;
     claims.push({ type, kind: column.kind, isFormer: column.role === "former" });
   }
   return claims;
-}
-
-/** A migration has dropped the old column, and has given its name and its kind to the new one. */
-function isReplacedBy(old: Column, { name, kind }: Column): boolean {
-  return !old.isPresent && old.name === name && old.kind === kind;
 }
 
 export function isOwnKey({ root, table, name }: Column): boolean {

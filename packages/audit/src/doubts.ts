@@ -14,6 +14,7 @@ import { type Ownerless, ownerlessBeside } from "./ownerless.js";
 import { readReferences } from "./references.js";
 import { nameReferred } from "./referred.js";
 import { nameReferring } from "./referring.js";
+import { nameRivals } from "./rivals.js";
 import type { Found } from "./stored.js";
 import { ownerlessSide } from "./stretches.js";
 import { nameUnlinked } from "./unlinked.js";
@@ -204,6 +205,7 @@ async function nameOtherTables(
   const meant = target ? [target] : kind === undefined && chosen.size === 0 ? kinds.ofPersons : [];
   for (const id of await tablesWithCutLinks(slowQuery, kinds, meant))
     left.add(withoutPerson === "keep" ? "kept" : "lost-link", id, undefined, 0);
+  await nameRivals(slowQuery, kinds, target, left);
   const unjudged = await readUnjudged(slowQuery, kinds, meant);
   const unset = await nameIndirect(log, kinds, { meant, unjudged }, widened, left);
   const all = await readReferences(log, kinds);

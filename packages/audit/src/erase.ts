@@ -16,6 +16,7 @@ import { findMatches, type Match } from "./matches.js";
 import { namesakesOf } from "./namesakes.js";
 import { flush } from "./relay.js";
 import { type DryRun, type TableCount, Tally } from "./removal.js";
+import { requireNoRival } from "./rivals.js";
 import { readIndexedKinds } from "./searchable.js";
 import { numberedIn } from "./stored.js";
 import { judgeFor, verdictOn } from "./verdicts.js";
@@ -54,6 +55,7 @@ export async function erase(log: OpenLog, person: string, options: EraseOptions)
   const isQuiet = await awaitWriters(log);
   await flush(log, log.signal);
   const [kinds, holds, last] = [await readIndexedKinds(log), await readHolds(query), await numberedIn(query)];
+  requireNoRival(kinds);
   const named = options.kind === undefined ? [] : kinds.named(options.kind);
   const { matches, unreadable } = await findMatches(
     log,

@@ -24,6 +24,7 @@ import { type Key, type Link, readLinks, rootColumn } from "./other-keys.js";
 import { ownerlessBeside } from "./ownerless.js";
 import { type Reference, readReferences } from "./references.js";
 import { KEYS_MAX } from "./rewritten-rows.js";
+import { tablesWithRivals } from "./rivals.js";
 import { type Ids, search } from "./search.js";
 import { type Found, numberedIn } from "./stored.js";
 import { underFormerKeys } from "./unreadable.js";
@@ -79,6 +80,7 @@ export async function readReaches(
     const keys: Reach["keys"] = [{ value: hold.person, kind: hold.kind }];
     const meant = kinds.ofPersons.filter((kind) => mayBe(kinds, kind, hold.kind));
     const tables = new Map((await readUnjudged(log.slowQuery, kinds, meant)).map(({ id, ids }) => [id, ids]));
+    for (const id of tablesWithRivals(kinds, (kind) => mayBe(kinds, kind, hold.kind))) tables.set(id, ALL_IDS);
     reaches.set(hold, { keys, tables, own: new Map(), beside: new Set(), cut: new Set() });
   }
   if (reaches.size > 0) {

@@ -142,6 +142,23 @@ export class Kinds {
     return this.#intern({ id: `${table}:${label ?? ""}`, by: "guess" });
   }
 
+  /**
+   * The kind of a column in an event with this label. If the column has left its root, a kind that
+   * was stated later may be that of other persons.
+   */
+  inEvent(table: Table, column: Column, label: string | null): Kind {
+    const { kind, root, slot, isStated, isMoved, labels } = column;
+    const last = table.lastRoots?.[slot];
+    if (!isStated || root !== undefined || last == null) return kind;
+    const isSame = (name: string): boolean => {
+      const [first, ...others] = name === column.label ? [kind] : this.named(name);
+      return first === kind && others.length === 0;
+    };
+    if (!isMoved && isSame(idOf(last))) return kind;
+    const other = (label !== null && labels.includes(label) ? [label] : labels).find((name) => !isSame(name));
+    return other === undefined ? kind : this.unknown(table.table, other);
+  }
+
   #kindOf(table: TableFacts, column: ColumnFacts): Kind {
     const root = rootOf(column);
     const guess = (isMixed: boolean): Kind => {

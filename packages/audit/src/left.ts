@@ -12,7 +12,10 @@ export const UNCOUNTED = `There are more than ${COUNTED_EVENTS_MAX} such events,
 /** For each reason: whether the events may be the person's own, and what a user should know. */
 const REASONS = {
   "other-kind": [false, "the value names a person of another kind there"],
-  mention: [false, 'the value is only in "who" or in a foreign key, and the rows are not this person\'s'],
+  mention: [
+    false,
+    'the value is only in "who" or in a foreign key, and the setting "person" does not give the rows to this person',
+  ],
   "shared-row": [false, "this person refers to these rows, but so does another"],
   "live-row": [
     false,

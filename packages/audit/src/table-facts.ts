@@ -50,6 +50,8 @@ export interface TableFacts {
   /** A new column is the person, or is omitted, if it takes one of these names. */
   readonly personNames: readonly string[];
   readonly omittedNames: readonly string[];
+  /** The name of another column that has taken an earlier name of the person. */
+  readonly rival: string | null;
   /** The id of its first event. */
   readonly floor: number;
   /** The tables to which its foreign keys have led while it had no person. */
@@ -71,7 +73,7 @@ export async function readTableFacts(query: Query): Promise<TableFacts[]> {
        array(select jsonb_array_elements_text(settings->'reached') union
          select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
        array(select slot from columns_in(settings) where omit) as omitted,
-       settings->'person' as "personNames", settings->'omit' as "omittedNames",
+       settings->'person' as "personNames", settings->'omit' as "omittedNames", rival_in(settings) as rival,
        array(select jsonb_build_object('columns', own, 'table', confrelid::regclass::text,
            'reaches', array(select reached_from(confrelid)::regclass::text))
          from (select distinct confrelid, array(select attname::text from pg_attribute
@@ -91,15 +93,11 @@ export async function readTableFacts(query: Query): Promise<TableFacts[]> {
  * the same root, that is as if the old one had got its constraints back.
  */
 function withLastRoots(table: TableFacts): TableFacts {
-  const { columns, lastRoots, personNames } = table;
-  const isSuccessor = (old: ColumnFacts, { slot, role, name }: ColumnFacts): boolean =>
-    slot > old.slot &&
-    role !== "other" &&
-    (name === old.name || [name, old.name].every((each) => personNames.includes(each)));
+  const { columns, lastRoots } = table;
   const withRoot = (old: ColumnFacts): ColumnFacts => {
     const last = lastRoots?.[old.slot];
-    if (old.isPresent || last == null || rootOf(old) !== undefined) return old;
-    for (const successor of columns.filter((each) => isSuccessor(old, each))) {
+    if (last == null || rootOf(old) !== undefined) return old;
+    for (const successor of columns.filter((each) => isReplacedBy(table, old, each))) {
       const root = rootOf(successor);
       if (root?.table !== last.table) continue;
       // A primary key may have been renamed, to make room for its successor.
@@ -110,6 +108,16 @@ function withLastRoots(table: TableFacts): TableFacts {
     return old;
   };
   return { ...table, columns: columns.map(withRoot) };
+}
+
+/** A migration has dropped the old column, and has given one of its names to the new one. */
+export function isReplacedBy(
+  { personNames }: TableFacts,
+  old: ColumnFacts,
+  { slot, role, name }: ColumnFacts,
+): boolean {
+  const hasName = name === old.name || [name, old.name].every((each) => personNames.includes(each));
+  return !old.isPresent && slot !== old.slot && role !== "other" && hasName;
 }
 
 /** Most keys name no person. One counts only if a column of persons leads to it, or names it. */

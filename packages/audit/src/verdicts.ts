@@ -1,8 +1,10 @@
 /** Decides whether `erase` takes an event, or why it leaves it. */
+import { safeText } from "@sealane/wire";
 import { type Choice, refusal } from "./choose.js";
 import { type Claim, type Facts, ownersIn } from "./claims.js";
 import { type Kind, type Kinds, personColumn } from "./kinds.js";
 import type { Left } from "./left.js";
+import { listed } from "./log.js";
 
 type Verdict =
   | { readonly why: "erase"; readonly claim: Claim }
@@ -51,7 +53,10 @@ export function judgeFor(kinds: Kinds, target: Kind | undefined, { kind: given, 
     if (!couldFit) return { why: "unknown-kind", detail: kind === undefined ? label : kinds.nameOf(kind) };
     const isOnlyKind = kind === undefined && (!knowsOthers || (target === undefined && given === undefined));
     if (withoutKind === "erase" || isOnlyKind) return erased;
-    throw refusal("some events name this value without a known kind. Say whether to erase or keep those");
+    const table = kinds.tables.get(event.tableId ?? 0)?.table;
+    const some = table === undefined ? "some events" : `some events of ${safeText(table)}`;
+    const recorded = label === null ? "" : ` They were recorded as ${listed([label])}.`;
+    throw refusal(`${some} name this value without a known kind.${recorded} Say whether to erase or keep those`);
   };
 }
 

@@ -1,6 +1,7 @@
 /** Migrations that drop the `person` column, and give its name to a new one. */
 import { describe, expect, test } from "vitest";
 import { ALL, leftBy, streetsIn, tables } from "./guests.js";
+import { erased } from "./reports.js";
 import { useServer } from "./server.js";
 
 const UNLINK = "alter table orders drop constraint orders_customer_fkey";
@@ -12,6 +13,10 @@ const NEW_KEY = `alter table customers add next bigint; update customers set nex
 const USE_KEY = `alter table customers drop constraint customers_pkey cascade;
   alter table customers add primary key using index next_key`;
 const RENAME = "alter table customers rename next to id";
+const BACKFILL = "alter table orders add next bigint references customers; update orders set next = customer";
+/** The application then writes only the new column. */
+const KEEP_OLD = `${BACKFILL}; alter table orders rename customer to old; alter table orders rename next to customer;
+  insert into orders (id, customer, street) values (19, 17, 'Fir Street'); delete from orders where id = 19`;
 const DELETE = "delete from orders where street !~ 'Ash'; delete from customers where home !~ 'Ash'";
 
 describe.concurrent("a replaced person column", () => {
@@ -62,7 +67,7 @@ describe.concurrent("a replaced person column", () => {
       "a foreign key",
       `alter table orders add next bigint; update orders set next = customer; ${UNLINK}; ${SWAP}; ${link()}`,
     ],
-  ])("keeps the persons of %s whose constraint was dropped before it", async (_, sql, settings) => {
+  ])("keeps the persons of %s, although its constraint was dropped before it", async (_, sql, settings) => {
     const { audit, app, owner } = await migrated(sql, settings);
     await app.query(`insert into customers (id, home) values (19, 'Fir Street');
       insert into orders (id, customer, street) values (19, 19, 'Fir Street'); ${DELETE}`);
@@ -79,6 +84,58 @@ describe.concurrent("a replaced person column", () => {
       insert into orders (id, customer, street) values (19, 17, 'Fir Street'); delete from orders where id = 19`);
     await leftBy(audit, { kind, withoutKind: "keep" });
     const { rows } = await owner.query("select from sealane_audit.events where after[3] ~ 'Elm'");
+    expect([rows.length, await streetsIn(owner)]).toEqual([1, ["Ash", "Elm"]]);
+  });
+
+  test.each([
+    ["the new column is set", { person: "customer" }, "", [], ["Ash"]],
+    ["the old column is set", { person: "old" }, "", ["mention"], ["Ash", "Fir"]],
+    ["the old column is dropped", {}, "alter table orders drop old", [], ["Ash"]],
+    ["the table is dropped", undefined, "drop table orders", ["disputed"], ["Ash", "Fir"]],
+  ])("that stays under another name stops erasures until %s", async (_, orders, sql, left, streets) => {
+    const { audit, app, owner, open } = await migrated(KEEP_OLD);
+    await app.query(DELETE);
+    expect(await erased(audit, "17", { kind: "customers" })).toEqual({
+      code: "ambiguous",
+      message: expect.stringMatching(/"old" of public.orders .* "customer"/),
+    });
+    await audit.hold("case", { person: "17", kind: "customers" });
+    const onReport = ({ tables }) => expect(tables.map(({ table }) => table)).not.toContain("public.orders");
+    await audit.expire({ before: new Date((await exported(audit)).facts.until), dryRun: true, onReport });
+    await audit.release("case");
+    await app.query(sql);
+    if (orders) await open({ tables: { orders } });
+    expect([await leftBy(audit), await streetsIn(owner)]).toEqual([left, streets]);
+  });
+
+  test("says whose a row is, although the old column has kept an earlier person", async () => {
+    const { audit, owner } = await migrated(`${KEEP_OLD}; update orders set customer = 18 where id = 17;
+      update orders set street = 'Oak Street' where id = 17; alter table orders drop old; ${DELETE}`);
+    await leftBy(audit, { keep: ["disputed"] });
+    expect(await streetsIn(owner)).toContain("Oak");
+    await leftBy(audit, {}, "18");
+    expect(await streetsIn(owner)).not.toContain("Oak");
+  });
+
+  test("can leave an event that has the person only in the dropped column", async () => {
+    const { audit, app, open } = await migrated(BACKFILL);
+    await open({ tables: { orders: { person: "next" } } });
+    await app.query(`insert into orders values (19, 17, 'Fir Street'); ${DELETE}; alter table orders drop customer`);
+    expect([await leftBy(audit), await leftBy(audit, { keep: ["disputed"] })]).toEqual([["disputed"], ["kept"]]);
+  });
+
+  test.each([link("accounts"), ""])("gives no earlier event the kind of its new target (%s)", async (sql) => {
+    const { audit, app, owner, open } = await migrated(`create table accounts (id int primary key);
+      insert into accounts values (17), (18); ${UNLINK}; update orders set customer = 35 - customer; ${sql}`);
+    await open({ tables: { accounts: { person: "id" }, orders: { kind: "accounts" } } });
+    await app.query("insert into orders values (19, 18, 'Fir Street'); delete from orders where id = 19");
+    for (const kind of ["accounts", "customers"])
+      expect(await erased(audit, "18", { kind })).toEqual({
+        code: "ambiguous",
+        message: expect.stringMatching(/public.orders .* "customers"/),
+      });
+    expect(await leftBy(audit, { kind: "accounts", withoutKind: "keep" }, "18")).toEqual(["kept", "other-kind"]);
+    const { rows } = await owner.query("select from sealane_audit.events where what = 'baseline' and after[3] ~ 'Ash'");
     expect([rows.length, await streetsIn(owner)]).toEqual([1, ["Ash", "Elm"]]);
   });
 

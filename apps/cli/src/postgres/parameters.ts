@@ -51,7 +51,7 @@ const MODES: Parameters = {
   "requiressl=0": "prefer",
 };
 const URI = /^postgres(?:ql)?:\/\/(?:([^:/]*)(?::([^/]*))?@)?([^/?]*)(?:\/([^?]*))?(?:\?(.*))?$/s;
-/** libpq takes any other text as a name too. But a mistyped URI would send its password to a server. */
+/** libpq takes any text as a name, so a mistyped URI would send its password to a server. */
 const DATABASE_NAME = /^[\p{L}\p{N}_][\p{L}\p{N}_.-]*$/u;
 const HOST = /^(?:\[([^\]]+)\]|([^:[]*))(?::(\d*))?$/;
 const PAIR = /\s*(\w+)\s*=\s*(?:'((?:[^'\\]|\\.)*)'|(?!['\s])((?:[^\s\\]|\\.)*))\s*/gsy;

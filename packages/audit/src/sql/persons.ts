@@ -62,10 +62,15 @@ export const PERSONS = `
       '{"null"}')
   $$;
 
+  -- Another column that has taken an earlier name of the person, and so may have taken its place.
+  create function sealane_audit.rival_in(s jsonb) returns text language sql immutable as $$
+    select min(name) from columns_in(s) where not person and s->'person' ? name
+  $$;
+
   -- The settings that a user chooses.
   create function sealane_audit.choices(s jsonb) returns jsonb language sql immutable as $$
     select jsonb_build_object('omit', array(select slot from columns_in(s) where omit),
-      'person', jsonb_build_array((select slot from columns_in(s) where person), coalesce(s->'isNobodys', 'false')),
+      'person', jsonb_build_array((select slot from columns_in(s) where person), coalesce(s->'isNobodys', 'false'), rival_in(s)),
       'kind', jsonb_build_array(s->'kind', coalesce(s->'isStated', 'false')))
   $$;
 

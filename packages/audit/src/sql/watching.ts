@@ -70,6 +70,8 @@ export const WATCHING = `
         where name = chosen and own @> '{"isStated": true}');
       is_stated := wishes ? 'kind' or earlier is not null;
       new_kind := coalesce(wishes->>'kind', earlier->>'kind', (select likely_kind((s->>'oid')::oid, attnum) from columns_in(s) where name = chosen));
+    elsif rival_in(s) is not null then
+      s := s || jsonb_build_object('person', array[chosen]);
     end if;
     if s->'person' = '[]' then
       if wishes ? 'kind' then raise exception 'the table % has no "person", so it can have no "kind"', s->>'table'; end if;
