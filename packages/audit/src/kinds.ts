@@ -169,6 +169,7 @@ export class Kinds {
       return this.#intern({ id, by: "guess", isMixed, ...(canBeSet && { toSet: table.table }) });
     };
     if (column.isStated) {
+      if (this.#hasLeftKind(column)) return guess(true);
       const isClaimed = [...this.#stated.values()].some((labels) => labels.has(column.label));
       const isAmbiguous = !isClaimed && this.#rootsCalled(column.label).length > 1;
       return isAmbiguous ? guess(false) : this.#sure(this.#idOfStated(column.label));
@@ -179,6 +180,16 @@ export class Kinds {
     if (hasHeir && column.role !== "other" && column.isPresent && root.table === table.table) return guess(false);
     const [label, ...others] = this.#stated.get(idOf(root)) ?? [];
     return this.#sure(label === undefined || others.length > 0 ? idOf(root) : this.#idOfStated(label));
+  }
+
+  /** Whether the stated kind is that of one root, and a foreign key has since moved to another. */
+  #hasLeftKind({ isMoved, isPresent, label, roots: [root] }: ColumnFacts): boolean {
+    if (!isMoved || !isPresent || root == null || this.#fits(label, root)) return false;
+    const home = this.#facts.flatMap(({ table, columns }) => (table === root.table ? columns : []));
+    if (home.some((each) => each.name === root.column && each.isStated && each.label === label)) return false;
+    return [...this.#roots].some(
+      ([id, other]) => id !== idOf(root) && (this.#fits(label, other) || this.#stated.get(id)?.has(label)),
+    );
   }
 
   /** A stated kind may be the name of a table whose key other columns refer to. */

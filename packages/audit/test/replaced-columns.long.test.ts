@@ -139,6 +139,18 @@ describe.concurrent("a replaced person column", () => {
     expect([rows.length, await streetsIn(owner)]).toEqual([1, ["Ash", "Elm"]]);
   });
 
+  test("loses a stated kind if its foreign key moves to other persons", async () => {
+    const stated = { person: "customer", kind: "customers" };
+    const { audit, open } = await migrated(
+      `create table accounts (id int primary key); insert into accounts values (17), (18); ${UNLINK}; ${link("accounts")}`,
+      { ...tables, orders: stated },
+    );
+    const options = { kind: "customers", dryRun: true };
+    expect((await erased(audit, "17", options)).message).toMatch(/public.orders names. Set "kind"/);
+    await open({ tables: { accounts: { person: "id", kind: "customers" } } });
+    expect(await erased(audit, "17", options)).toMatchObject({ isComplete: true, erased: 3 });
+  });
+
   test("still leads to a key that the person has had before it", async () => {
     const { audit } = await migrated(`delete from orders; update customers set id = 7 where id = 17;
       ${NEW_KEY}; ${USE_KEY}; alter table customers drop id; ${RENAME}; ${link()}; ${DELETE}`);
