@@ -253,9 +253,12 @@ function rowClaims(kinds: Kinds, table: Table, event: Facts, value: string): Cla
     // The end of a setting does not say which of the earlier ones was right.
     const isRival = column.role === "former" && hasRecord && !sources.some((each) => each.column === column);
     if (isRival && current === undefined) claims.push(...disputed(column.kind, values));
-    const isDecided = column.role === "other" && (current !== undefined || table.isNobodys);
+    // The application may have moved to a column that a migration has added for the same persons.
+    const isAdded = column.slot > (table.firstTop ?? column.slot);
+    const mayBeSuccessor = column.role === "other" && isAdded && column.kind === current?.column.kind;
+    const isDecided = column.role === "other" && !mayBeSuccessor && (current !== undefined || table.isNobodys);
     // No setting can make a dropped column the person again.
-    const open = column.isPresent ? "unassigned" : "disputed";
+    const open = column.isPresent && !mayBeSuccessor ? "unassigned" : "disputed";
     const plain = hasRecord || hasOwner || isDecided ? "mention" : open;
     const type =
       plain === "mention" && (isOwnKey(column) || (column.isUnique && current !== undefined)) ? "aliased" : plain;

@@ -67,7 +67,10 @@ const REASONS = {
     true,
     'the table refers to rows of such persons, and has no "person". Set it to that foreign key, or to null if the table has no personal data',
   ],
-  disputed: [true, 'an earlier and the current setting of "person" give them to different persons'],
+  disputed: [
+    true,
+    'an earlier and the current setting of "person" give them to different persons, or only another column has this one. If that column is the right one, make it the "person"',
+  ],
   unreadable: [true, "they have no person, and their rows do not show one. Only expiry removes them"],
   unsettled: [
     true,

@@ -54,6 +54,8 @@ export interface TableFacts {
   readonly rival: string | null;
   /** The id of its first event. */
   readonly floor: number;
+  /** The highest slot in that event. */
+  readonly firstTop: number | null;
   /** The tables to which its foreign keys have led while it had no person. */
   readonly reaches: readonly string[];
   readonly foreignKeys: readonly ForeignKey[];
@@ -72,6 +74,8 @@ export async function readTableFacts(query: Query): Promise<TableFacts[]> {
        ended is null as "isWatched", settings @> '{"isNobodys": true}' as "isNobodys", key_in(settings) as key, floor,
        array(select jsonb_array_elements_text(settings->'reached') union
          select reached_from(relation_of(t))::regclass::text where ended is null and settings->'person' = '[]') as reaches,
+       (select max((own->>'slot')::int) from (select layout from events as e where e.id = t.floor limit 1) as e,
+         jsonb_array_elements(layout::jsonb->'columns') as own) as "firstTop",
        array(select slot from columns_in(settings) where omit) as omitted,
        settings->'person' as "personNames", settings->'omit' as "omittedNames", rival_in(settings) as rival,
        array(select jsonb_build_object('columns', own, 'table', confrelid::regclass::text,

@@ -89,7 +89,7 @@ describe.concurrent("a replaced person column", () => {
 
   test.each([
     ["the new column is set", { person: "customer" }, "", [], ["Ash"]],
-    ["the old column is set", { person: "old" }, "", ["mention"], ["Ash", "Fir"]],
+    ["the old column is set", { person: "old" }, "", ["disputed"], ["Ash", "Fir"]],
     ["the old column is dropped", {}, "alter table orders drop old", [], ["Ash"]],
     ["the table is dropped", undefined, "drop table orders", ["disputed"], ["Ash", "Fir"]],
   ])("that stays under another name stops erasures until %s", async (_, orders, sql, left, streets) => {
@@ -106,6 +106,17 @@ describe.concurrent("a replaced person column", () => {
     await app.query(sql);
     if (orders) await open({ tables: { orders } });
     expect([await leftBy(audit), await streetsIn(owner)]).toEqual([left, streets]);
+  });
+
+  test("is suspected in a new foreign key to the same persons, if the old column is empty", async () => {
+    const { audit, owner, open } = await migrated(`${BACKFILL};
+      insert into orders (id, next, street) values (19, 17, 'Fir Street'); ${DELETE}`);
+    await audit.hold("case", { person: "17", kind: "customers" });
+    await audit.expire({ before: new Date((await exported(audit)).facts.until) });
+    await audit.release("case");
+    expect([await leftBy(audit), await streetsIn(owner)]).toEqual([["disputed"], ["Ash", "Fir"]]);
+    await open({ tables: { orders: { person: "next" } } });
+    expect([await leftBy(audit), await streetsIn(owner)]).toEqual([[], ["Ash"]]);
   });
 
   test("says whose a row is, although the old column has kept an earlier person", async () => {
