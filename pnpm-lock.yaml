@@ -27,6 +27,9 @@ catalogs:
     '@noble/hashes':
       specifier: 2.4.0
       version: 2.4.0
+    '@noble/post-quantum':
+      specifier: 0.8.0
+      version: 0.8.0
     '@opentelemetry/api':
       specifier: 1.10.0
       version: 1.10.0
@@ -204,6 +207,9 @@ importers:
       '@noble/hashes':
         specifier: 2.4.0
         version: 2.4.0
+      '@noble/post-quantum':
+        specifier: 0.8.0
+        version: 0.8.0
       '@opentelemetry/api':
         specifier: 1.10.0
         version: 1.10.0
@@ -1028,6 +1034,9 @@ importers:
       '@noble/hashes':
         specifier: 'catalog:'
         version: 2.4.0
+      '@noble/post-quantum':
+        specifier: 'catalog:'
+        version: 0.8.0
     devDependencies:
       '@peculiar/asn1-ecc':
         specifier: 'catalog:'
@@ -1604,9 +1613,15 @@ importers:
       '@sealane/audit':
         specifier: workspace:*
         version: link:../../packages/audit
+      '@sealane/channel':
+        specifier: workspace:*
+        version: link:../../packages/channel
       '@sealane/client':
         specifier: workspace:*
         version: link:../../packages/client
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../../packages/crypto
       '@sealane/embedded':
         specifier: workspace:*
         version: link:../../packages/embedded
@@ -1622,6 +1637,9 @@ importers:
       '@sealane/tidy':
         specifier: workspace:*
         version: link:../tidy
+      '@sealane/transport':
+        specifier: workspace:*
+        version: link:../../packages/transport
       '@sealane/wire':
         specifier: workspace:*
         version: link:../../packages/wire
@@ -2261,8 +2279,20 @@ packages:
     resolution: {integrity: sha512-P4/62zrgfH33CneE3Dn4WhJVA22YUU0eR51wKIan4NVRvwsA0YnPTwWGpNbpuacSujmSFLvyzpyuR30+fbq2Ew==}
     engines: {node: '>= 20.19.0'}
 
+  '@noble/curves@2.5.0':
+    resolution: {integrity: sha512-5PmvPl+TYtKIANX9oGbLxmwjRI2LDwO4jtu5KdHZxm+jVKpRcs8BGlBj3kZjIPkYnVMyEzEzdSXHtsuhcMuidQ==}
+    engines: {node: '>= 20.19.0'}
+
   '@noble/hashes@2.4.0':
     resolution: {integrity: sha512-X5XaVWZIBCT7HHZGm5I7ZQXDwLG+bGXuSrMQAW+7Zvl87h1kmc1ZB1VSRJcpUfoUrGQp4Fkoxm5kZ+Ms+aW+eA==}
+    engines: {node: '>= 20.19.0'}
+
+  '@noble/hashes@2.5.0':
+    resolution: {integrity: sha512-SJV8dKyHXdSX3YveupF9LGoP5fzCZVsB0uC9m30zc0b3/K6yElQq4VKAaCnw06yr2/sznoE7FrBBFRVtiUi7nA==}
+    engines: {node: '>= 20.19.0'}
+
+  '@noble/post-quantum@0.8.0':
+    resolution: {integrity: sha512-9ce7fJde2iItyW7zUS4GH3d3xhOshmLs9+a7Lv1nKyNELuLs0ylq9+wT6ASuERGjac0wH0MqaNlMcCAJRDYAtw==}
     engines: {node: '>= 20.19.0'}
 
   '@opentelemetry/api@1.10.0':
@@ -4604,7 +4634,18 @@ snapshots:
     dependencies:
       '@noble/hashes': 2.4.0
 
+  '@noble/curves@2.5.0':
+    dependencies:
+      '@noble/hashes': 2.5.0
+
   '@noble/hashes@2.4.0': {}
+
+  '@noble/hashes@2.5.0': {}
+
+  '@noble/post-quantum@0.8.0':
+    dependencies:
+      '@noble/curves': 2.5.0
+      '@noble/hashes': 2.5.0
 
   '@opentelemetry/api@1.10.0': {}
 

@@ -28,6 +28,7 @@ catalog:
   "@noble/ciphers": 2.4.0
   "@noble/curves": 2.4.0
   "@noble/hashes": 2.4.0
+  "@noble/post-quantum": 0.8.0
   "@opentelemetry/api": 1.10.0
   "@opentelemetry/core": 2.12.2
   "@opentelemetry/sdk-trace-base": 2.12.2

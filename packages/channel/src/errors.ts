@@ -20,9 +20,11 @@ import type { CertificateErrorCode } from "@sealane/crypto";
  *   protocol asks for that.
  * - `certificate-…`: the certificate is refused, as `CertificateError` says.
  * - `identity-mismatch`: the key in the certificate does not match the peer's id.
- * - `bad-share`: the key share is not a point on P-384, or its encoding is wrong.
+ * - `bad-share`: the key share is not a point on P-384, or its encoding is wrong. Or the ML-KEM key
+ *   is invalid.
  * - `signature-length`: the signature's length does not fit the certificate's curve.
  * - `bad-signature`: the signature does not verify.
+ * - `not-post-quantum`: the message is valid, but its sender lacks version 3, which is required.
  * - `collision`: the init is valid, but this node's own attempt goes first.
  */
 export type HandshakeErrorCode =
@@ -47,6 +49,7 @@ export type HandshakeErrorCode =
   | "bad-share"
   | "signature-length"
   | "bad-signature"
+  | "not-post-quantum"
   | "collision";
 
 /**

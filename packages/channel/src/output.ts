@@ -1,4 +1,5 @@
 /** What a channel tells its owner, or asks it to do, in the order in which it happened. */
+import type { ChannelState } from "@sealane/wire/api";
 import type { FrameType } from "@sealane/wire/messages";
 import type { ChannelErrorCode } from "./errors.js";
 
@@ -16,6 +17,9 @@ export type ExchangeStep =
   | "confirm-sent"
   | "confirm-received";
 
+export type ChannelVersion = ChannelState["version"];
+
+/** Each `version` is always set. It is optional because programs of 0.4.0 may make outputs too. */
 export type ChannelOutput =
   /**
    * Send one frame to the peer. Its payload is the parts, joined. Send it before anything that you
@@ -23,12 +27,18 @@ export type ChannelOutput =
    * consensus record comes as [header, trailer], and you append its entries, if any.
    */
   | { readonly type: "transmit"; readonly frameType: FrameType; readonly parts: readonly Uint8Array[] }
-  /** New keys are in use in both directions. `rekeyed` says that there were keys before. */
-  | { readonly type: "established"; readonly rekeyed: boolean }
+  /**
+   * New keys are in use in both directions. `rekeyed` says that there were keys before. With a
+   * `version` below 3, a later quantum computer could open what is recorded under these keys.
+   */
+  | { readonly type: "established"; readonly rekeyed: boolean; readonly version?: ChannelVersion }
   /** The channel refused a message, or did not get one in time. Log and count it. */
   | { readonly type: "rejected"; readonly code: ChannelErrorCode; readonly frameType: FrameType }
-  /** This end sent or received a genuine message of the key exchange. */
-  | { readonly type: "exchange"; readonly step: ExchangeStep }
+  /**
+   * This end sent or received a genuine message of the key exchange. An init that it sends has the
+   * `version` that it offers.
+   */
+  | { readonly type: "exchange"; readonly step: ExchangeStep; readonly version?: ChannelVersion }
   /** There is nothing more now. Call `handleTick` at `untilMs` or earlier. */
   | { readonly type: "wait"; readonly untilMs: number }
   /** There is nothing more now, and no timer runs. */

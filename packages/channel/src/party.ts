@@ -1,5 +1,5 @@
 /** Who talks to whom, and whom this node trusts. Every handshake message depends on it. */
-import type { CryptoSuite, Curve, EndorsementCache, KeyPair, PublicKey } from "@sealane/crypto";
+import type { CryptoSuite, Curve, EndorsementCache, KeyPair, MlKem, PublicKey } from "@sealane/crypto";
 import type { NodeId } from "@sealane/wire";
 
 /** This node. */
@@ -35,6 +35,11 @@ export interface ChannelTrust {
   readonly nowMs?: () => number;
   /** Which curves the peer's node key may be on, if not the default ones. */
   readonly curves?: readonly Curve[];
+  /**
+   * Refuses a peer that lacks version 3, such as a program of release 0.4.0. The channel reads it
+   * again for every handshake message, so it may be a getter. It does not end keys in use.
+   */
+  readonly requirePostQuantum?: boolean | undefined;
 }
 
 export interface PreviousService {
@@ -51,6 +56,8 @@ export interface Party {
   readonly peer: NodeId;
   readonly trust: ChannelTrust;
   readonly cache: EndorsementCache;
+  /** Without it, this end offers and answers only version 2. */
+  readonly kem?: MlKem | undefined;
   /**
    * Replaces the check against the service certificate, for an owner with other authorities.
    * @returns The key in the peer's certificate.

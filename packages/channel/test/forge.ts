@@ -20,9 +20,11 @@ export interface Forgery {
   readonly signer?: KeyPair;
   /** What is signed in front of the hash. */
   readonly label?: string;
+  /** The version of a final. By default that of its response. */
+  readonly version?: number;
 }
 
-/** Signs "sealane/channel/2/" ‖ role ‖ 0x00 ‖ SHA-384(bytes before ‖ unsigned). */
+/** Signs the label ‖ SHA-384(bytes before ‖ unsigned). */
 export function sign(
   unsigned: Uint8Array,
   before: Uint8Array,
@@ -59,7 +61,8 @@ export function forgeResponse(
   fields: Partial<ChannelResponseFields> = {},
   forgery: Forgery & { readonly signedInit?: Uint8Array } = {},
 ): Uint8Array {
-  const { suite = nativeSuite, signer = world[from].keyPair, label = "sealane/channel/2/response\0" } = forgery;
+  const { suite = nativeSuite, signer = world[from].keyPair } = forgery;
+  const { label = `sealane/channel/${fields.kemKey === undefined ? 2 : 3}/response\0` } = forgery;
   const unsigned = encodeResponseUnsigned({
     handshakeId: suite.sha384(init).subarray(0, 8),
     nonce: suite.randomBytes(32),
@@ -77,7 +80,12 @@ export function forgeFinal(
   response: Uint8Array,
   forgery: Forgery = {},
 ): Uint8Array {
-  const { suite = nativeSuite, signer = world[from].keyPair, label = "sealane/channel/2/final\0" } = forgery;
-  const unsigned = encodeFinalUnsigned(suite.sha384(init).subarray(0, 8));
+  const { suite = nativeSuite, signer = world[from].keyPair, version = response[8] } = forgery;
+  const { label = `sealane/channel/${version}/final\0` } = forgery;
+  // Any bytes of this length are a ciphertext.
+  const unsigned = encodeFinalUnsigned(
+    suite.sha384(init).subarray(0, 8),
+    version === 3 ? suite.randomBytes(1568) : undefined,
+  );
   return sign(unsigned, concatBytes(init, response), label, signer, suite);
 }

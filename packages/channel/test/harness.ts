@@ -9,14 +9,15 @@ import {
   Channel,
   type ChannelErrorCode,
   type ChannelLimits,
+  type ChannelOptions,
   type ChannelOutput,
   type ChannelTrust,
   type ExchangeStep,
 } from "../src/index.js";
 import { ChannelV1 } from "../src/v1.js";
 
-/** Which protocol both ends speak. */
-export type Version = 1 | 2;
+/** The newest protocol that an end speaks. */
+export type Version = 1 | 2 | 3;
 
 export type Side = "low" | "high";
 export const other = (side: Side): Side => (side === "low" ? "high" : "low");
@@ -90,8 +91,10 @@ interface InFlight {
 
 export interface PairOptions {
   readonly world: World;
-  /** By default 2. */
+  /** By default 3. */
   readonly version?: Version;
+  /** The versions of the two ends, instead of `version`. A restart reads it again. */
+  readonly versions?: Readonly<Record<Side, Version>>;
   readonly suite?: CryptoSuite;
   /** The suites of the two ends, instead of `suite`. */
   readonly suites?: Readonly<Record<Side, CryptoSuite>>;
@@ -304,8 +307,8 @@ export class Pair {
   }
 
   #makeChannel(side: Side): Channel {
-    const { world, version = 2, suite = nativeSuite, suites, limits, trust } = this.#options;
-    return new (version === 1 ? ChannelV1 : Channel)({
+    const { world, version = 3, versions, suite = nativeSuite, suites, limits, trust } = this.#options;
+    return channelOf(versions?.[side] ?? version, {
       suite: suites?.[side] ?? suite,
       self: world[side],
       peer: world[other(side)].id,
@@ -314,10 +317,19 @@ export class Pair {
         trusted: () => true,
         ...(world.low.keyPair.publicKey.curve === "P-256" ? { curves: ["P-256"] } : {}),
         ...trust,
+        get requirePostQuantum() {
+          return (versions?.[side] ?? version) === 3 && trust?.requirePostQuantum;
+        },
       },
       ...(limits === undefined ? {} : { limits }),
     });
   }
+}
+
+/** A channel without ML-KEM sends the same bytes as one of release 0.4.0. */
+export function channelOf(version: Version, options: ChannelOptions): Channel {
+  if (version === 1) return new ChannelV1(options);
+  return version === 2 ? new Channel(options, {}) : new Channel(options);
 }
 
 /** Makes a pair with keys. The lower end has started the exchange. */

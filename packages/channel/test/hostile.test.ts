@@ -7,7 +7,7 @@ import { isOpen, scenes } from "./hostile.js";
 /** In bits. It is a prime, so the sample meets every kind of field. */
 const STEP = 397;
 
-describe.each([1, 2] as const)("version %i", (version) => {
+describe.each([1, 2, 3] as const)("version %i", (version) => {
   it.each(scenes(version).map((scene) => [scene.name, scene] as const))(
     "refuses a %s that is cut short",
     (_, scene) => {

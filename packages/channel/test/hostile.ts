@@ -28,7 +28,7 @@ export interface Scene {
   takesGenuine(): boolean;
 }
 
-const KINDS = { 1: [0, 1, 2], 2: [16, 17, 18, 19] } as const;
+const KINDS = { 1: [0, 1, 2], 2: [16, 17, 18, 19], 3: [16, 17, 18, 19] } as const;
 const NAMES = ["init", "response", "final", "confirm"] as const;
 const SALT_BYTES = 32;
 

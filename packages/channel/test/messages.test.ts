@@ -25,10 +25,10 @@ const u64 = (bytes: Uint8Array, offset: number): bigint =>
   new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(offset, true);
 const hash = (...parts: Uint8Array[]): Uint8Array => nativeSuite.sha384(...parts);
 const above = (message: Uint8Array, signatureBytes = 96): Uint8Array => message.subarray(0, -signatureBytes);
-const verifies = (side: "low" | "high", role: string, transcriptHash: Uint8Array, message: Uint8Array): boolean =>
+const verifies = (side: "low" | "high", purpose: string, transcriptHash: Uint8Array, message: Uint8Array): boolean =>
   nativeSuite.verify(
     world[side].keyPair.publicKey,
-    concatBytes(utf8(`sealane/channel/2/${role}`), Uint8Array.of(0), transcriptHash),
+    concatBytes(utf8(`sealane/channel/${purpose}`), Uint8Array.of(0), transcriptHash),
     message.subarray(-96),
   );
 
@@ -39,7 +39,7 @@ describe("signatures", () => {
     const { init, final } = messages(pair);
     const certificate = p256.low.certificate;
     expect(init.length).toBe(16 + 64 + 32 + 97 + 4 + certificate.length + 64);
-    expect(final.length).toBe(24 + 64);
+    expect(final.length).toBe(24 + 1568 + 64);
     expect(pair.talks()).toBe(true);
   });
 
@@ -73,36 +73,38 @@ describe("signatures", () => {
   });
 });
 
-describe("the messages", () => {
-  const { init, response, final, confirm } = messages();
+describe.each([2, 3] as const)("the messages of version %i", (version) => {
+  const { init, response, final, confirm } = messages(establishedPair({ world, version }));
+  const kemBytes = version === 3 ? 1568 : 0;
   const { low, high } = world;
 
   it("an init has the documented layout, and signs its own hash", () => {
     expect([u64(init, 0), u64(init, 8)]).toEqual([16n, 2n]);
     expect(init.subarray(16, 80)).toEqual(concatBytes(nodeIdBytes(low.id), nodeIdBytes(high.id)));
+    expect(Buffer.from(init.subarray(80, 88)).toString("latin1") === "sealane\x03").toBe(version === 3);
     expect(init[112]).toBe(0x04);
     expect(init.subarray(213, -96)).toEqual(low.certificate);
     expect(init.length).toBe(16 + 64 + 32 + 97 + 4 + low.certificate.length + 96);
-    expect(verifies("low", "init", hash(above(init)), init)).toBe(true);
+    expect(verifies("low", "2/init", hash(above(init)), init)).toBe(true);
   });
 
   it("a response names the init by its hash, and signs both messages", () => {
-    expect([u64(response, 0), u64(response, 8)]).toEqual([17n, 2n]);
+    expect([u64(response, 0), u64(response, 8)]).toEqual([17n, BigInt(version)]);
     expect(response.subarray(16, 24)).toEqual(hash(init).subarray(0, 8));
-    expect(response.subarray(157, -96)).toEqual(high.certificate);
-    expect(response.length).toBe(24 + 32 + 97 + 4 + high.certificate.length + 96);
-    expect(verifies("high", "response", hash(init, above(response)), response)).toBe(true);
+    expect(response.subarray(157 + kemBytes, -96)).toEqual(high.certificate);
+    expect(response.length).toBe(24 + 32 + 97 + kemBytes + 4 + high.certificate.length + 96);
+    expect(verifies("high", `${version}/response`, hash(init, above(response)), response)).toBe(true);
   });
 
   it("a final signs all three messages", () => {
-    expect([u64(final, 0), u64(final, 8)]).toEqual([18n, 2n]);
+    expect([u64(final, 0), u64(final, 8)]).toEqual([18n, BigInt(version)]);
     expect(final.subarray(16, 24)).toEqual(hash(init).subarray(0, 8));
-    expect(final.length).toBe(24 + 96);
-    expect(verifies("low", "final", hash(init, response, above(final)), final)).toBe(true);
+    expect(final.length).toBe(24 + kemBytes + 96);
+    expect(verifies("low", `${version}/final`, hash(init, response, above(final)), final)).toBe(true);
   });
 
   it("a confirm is a record with counter 1 and no plaintext", () => {
-    expect([u64(confirm, 0), u64(confirm, 8)]).toEqual([19n, 2n]);
+    expect([u64(confirm, 0), u64(confirm, 8)]).toEqual([19n, BigInt(version)]);
     expect(confirm.subarray(16, 24)).toEqual(hash(init).subarray(0, 8));
     expect(confirm.length).toBe(24 + 28);
     expect(u64(confirm, 28)).toBe(1n);
@@ -110,14 +112,15 @@ describe("the messages", () => {
 
   it("messages that other code makes from the specification are accepted", () => {
     const pair = new Pair({ world, network: () => [] });
-    const ownInit = forgeInit(world, "low");
+    const ownInit = forgeInit(world, "low", version === 3 ? { nonce: init.slice(80, 112) } : {});
+    const kem = version === 3 ? { kemKey: response.slice(153, 153 + kemBytes) } : {};
     expect(pair.handle("high", ownInit)).toEqual([]);
     const [answer = new Uint8Array(0)] = pair.handshake(RESPONSE);
     expect(pair.handle("high", forgeFinal(world, "low", ownInit, answer))).toEqual([]);
     expect(pair.high.state).toBe("ESTABLISHED");
     pair.initiate("low");
-    expect(pair.handle("low", forgeResponse(world, "high", pair.handshake(INIT)[0] ?? ownInit))).toEqual([]);
-    expect(pair.low.state).toBe("ESTABLISHED");
+    expect(pair.handle("low", forgeResponse(world, "high", pair.handshake(INIT)[0] ?? ownInit, kem))).toEqual([]);
+    expect([pair.low.state, pair.low.version, pair.high.version]).toEqual(["ESTABLISHED", version, version]);
   });
 });
 

@@ -59,7 +59,7 @@ function tell(version: Version): { readonly text: string; readonly secrets: read
   return { text, secrets: secretsOf(new Set([...watched.low.made, ...watched.high.made])) };
 }
 
-describe.each([1, 2] as const)("version %i", (version) => {
+describe.each([1, 2, 3] as const)("version %i", (version) => {
   it("shows no key and no plaintext", () => {
     const { text, secrets } = tell(version);
     expect(secrets.length).toBeGreaterThan(10);

@@ -322,7 +322,7 @@ export class ServiceClient implements RecordsClient {
 
   async state(options: CallOptions = {}): Promise<NodeState> {
     warnOfUnknown("state", options);
-    return this.#get("/node/state", json(parseNodeState), options);
+    return this.#get("/node/state?channelVersion=3", json(parseNodeState), options);
   }
 
   async network(options: CallOptions = {}): Promise<NetworkState> {

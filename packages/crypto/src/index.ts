@@ -43,6 +43,7 @@ export {
   type SealingStream,
 } from "./suite.js";
 export type { KeyWrapping, WrappingKeyPair } from "./suites/key-wrapping.js";
+export type { MlKem } from "./suites/ml-kem.js";
 export { nobleSuite } from "./suites/noble-suite.js";
 export type { PublicJwk, TokenSignatures } from "./suites/token-signatures.js";
 export { withRandom } from "./suites/with-random.js";

@@ -7,6 +7,7 @@
  * are freshly allocated and belong to the caller. A suite draws random bytes in `randomBytes` and
  * `generateKeyPair`. Some suites also do so in `sign`, and say so.
  */
+import type { MlKem } from "./suites/ml-kem.js";
 
 /** The curves secp384r1 (P-384, the default everywhere) and secp256r1 (P-256). */
 export type Curve = "P-384" | "P-256";
@@ -184,6 +185,11 @@ export interface CryptoSuite {
    * @throws {TypeError} if the curves differ, or the key was wiped or belongs to another suite.
    */
   agree(own: PrivateKey, peer: PublicKey): Uint8Array;
+  /**
+   * ML-KEM-1024, if the suite has its own. It draws random bytes. For any other suite, a channel
+   * uses `@noble/post-quantum` with the suite's `randomBytes`.
+   */
+  readonly mlKem?: MlKem | undefined;
 
   /**
    * @param key - 32 bytes. Copied, so the caller may wipe it at once.

@@ -57,6 +57,12 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       return { level: "warn", message, fields: { event: type, by } };
     }
     case "rejected": {
+      if (event.code === "release-before-0.5.0") {
+        const message =
+          `Node ${event.peer} has no post-quantum key exchange, which this service requires. ` +
+          "Install Sealane 0.5.0 or later there, and start it again.";
+        return { level: "error", message, fields: { event: "old-release", node: event.peer } };
+      }
       if (event.code !== "release-0.1.0") return undefined;
       const message =
         `Node ${event.peer} runs Sealane 0.1.0, which cannot work together with later releases. ` +

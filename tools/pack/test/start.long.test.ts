@@ -7,14 +7,24 @@ import { ROOT } from "./machine.js";
 /** Each of zod, the portable curves and the verifier would add 100 kB, and exceed this. */
 const BYTES_MAX = 1_200_000;
 
-test("`open` loads only what a write needs, and no other package", () => {
-  const files = new Set(["./embedded-index.js"]);
+/** The bundle keeps the names of functions. */
+const ML_KEM_LIBRARY = /createKyber/;
+
+function loadedBy(entry: string): string {
+  const files = new Set([entry]);
   let code = "";
   for (const file of files) {
     const text = readFileSync(join(ROOT, "tools/pack/dist/dist/bundle", file), "utf8");
     for (const [, other] of text.matchAll(/^(?:import|export) (?:.* from )?"(?!node:)(.*)";$/gm)) files.add(other);
     code += text;
   }
+  return code;
+}
+
+test("`open` loads only what a write needs, and no other package", () => {
+  const code = loadedBy("./embedded-index.js");
   expect(code.length).toBeLessThan(BYTES_MAX);
   expect(code).not.toMatch(/ZodError|import\.meta/);
+  expect(code).not.toMatch(ML_KEM_LIBRARY);
+  expect(loadedBy("./channel-index.js")).toMatch(ML_KEM_LIBRARY);
 });

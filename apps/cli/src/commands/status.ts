@@ -195,12 +195,13 @@ function statusText({ status, spare, retiredCommitted }: NetworkNode): string {
 }
 
 function channelText(
-  { peer, state, open, sent, received, silentMs, lastError }: NodeState["channels"][number],
+  { peer, state, open, version, sent, received, silentMs, lastError }: NodeState["channels"][number],
   silent: ReadonlySet<string>,
 ): string {
   const parts = [`${sent} sent`, `${received} received`];
   if (!silent.has(peer)) parts.unshift(open ? `open (${state})` : state);
   else parts.unshift(silentMs === null ? "NOT CONNECTED, no answer yet" : `NOT CONNECTED for ${seconds(silentMs)}`);
+  if (open && !silent.has(peer)) parts.push(version === 3 ? "post-quantum" : "not post-quantum");
   // When two nodes call each other at once, one of them refuses.
   if (lastError !== null && lastError !== "collision") parts.push(`last refused: ${lastError}`);
   return parts.join(", ");

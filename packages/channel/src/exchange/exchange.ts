@@ -14,28 +14,32 @@
  *    starts again. That repairs a lost final and a lost confirm.
  * 4. A node that completes one exchange gives up every other one. Otherwise each end could complete
  *    a different exchange, and their keys would differ.
+ *
+ * Each exchange settles its own version, and only signed messages decide it. So no time-out, no
+ * refusal and no earlier exchange leads two ends of version 3 back to version 2.
  */
 import { backoffMs, hex } from "@sealane/wire";
 import type { ChannelConfirm, ChannelFinal, ChannelInit, ChannelResponse } from "@sealane/wire/channel";
 import { FRAME_CHANNEL } from "@sealane/wire/messages";
 import { HandshakeError, type TimeoutCode } from "../errors.js";
 import type { ChannelLimits } from "../limits.js";
-import type { ExchangeStep, OutputQueue } from "../output.js";
+import type { ChannelVersion, ExchangeStep, OutputQueue } from "../output.js";
 import type { Party } from "../party.js";
 import type { ReceiveKey } from "../records/receive-key.js";
 import type { RecordLayer, SessionKeys } from "../records/record-layer.js";
 import {
   type Attempt,
   answerInit,
+  completeFinal,
   completeResponse,
   handshakeIdOf,
   makeConfirm,
   readMessage,
   startInit,
-  verifyFinal,
   verifyInit,
 } from "./handshake.js";
-import { type PendingHandshake, PendingHandshakes } from "./pending-handshakes.js";
+import { newestVersion } from "./offer.js";
+import { type Pending, PendingHandshakes } from "./pending-handshakes.js";
 import { RateLimiter } from "./rate-limiter.js";
 import { Strangers } from "./strangers.js";
 
@@ -65,6 +69,7 @@ export class Exchange {
   /** When this node makes its next attempt. Invariant: undefined while an attempt runs. */
   #retryAtMs: number | undefined;
   #completed = 0;
+  #lastVersion: ChannelVersion | undefined;
   // Inits and answers have separate allowances, so a flood of inits cannot stop our own attempts.
   readonly #initLimiter: RateLimiter;
   readonly #answerLimiter: RateLimiter;
@@ -84,6 +89,15 @@ export class Exchange {
   /** How many exchanges this end has completed. */
   get completed(): number {
     return this.#completed;
+  }
+
+  /** The version of the last exchange that has completed, or else the one that this end offers. */
+  get version(): ChannelVersion {
+    return this.#lastVersion ?? this.offered;
+  }
+
+  protected get offered(): ChannelVersion {
+    return newestVersion(this.party);
   }
 
   /** The state while an exchange is under way, also during the pause before the next attempt. */
@@ -196,14 +210,14 @@ export class Exchange {
   }
 
   #handleFinal(final: ChannelFinal, nowMs: number): void {
-    const pending = this.pending.find(hex(final.handshakeId));
+    const pending = this.#pendingOf(hex(final.handshakeId));
     if (pending === undefined) throw new HandshakeError("unknown-handshake");
     this.admitAnswer(nowMs);
-    verifyFinal(this.party, pending, final);
+    const keys = completeFinal(this.party, pending, final);
     this.acceptFinal(pending);
     // The confirm is the first record under the new key, so it goes out before what was queued.
-    this.send(makeConfirm(pending), "confirm-sent");
-    this.switchKeys(pending.keys, nowMs);
+    this.send(makeConfirm(final.handshakeId, keys), "confirm-sent", this.#versionOf(keys));
+    this.switchKeys(keys, nowMs);
   }
 
   #handleConfirm({ header, handshakeId }: ChannelConfirm, payload: Uint8Array): void {
@@ -219,7 +233,7 @@ export class Exchange {
    * network allows. That must not cost more than a lookup.
    */
   protected admitInit(handshakeId: string, nowMs: number, stranger: string | undefined): void {
-    if (this.pending.find(handshakeId) !== undefined) throw new HandshakeError("replayed-init");
+    if (this.#pendingOf(handshakeId) !== undefined) throw new HandshakeError("replayed-init");
     const isAllowed = stranger === undefined ? this.#initLimiter.take(nowMs) : this.#strangers.take(stranger, nowMs);
     if (!isAllowed) throw new HandshakeError("rate-limited");
   }
@@ -241,23 +255,23 @@ export class Exchange {
     return this.attempt !== undefined && this.party.self.id > this.party.peer;
   }
 
-  protected sendResponse(response: Uint8Array, pending: PendingHandshake, nowMs: number): void {
+  protected sendResponse(response: Uint8Array, pending: Pending, nowMs: number): void {
     this.pending.add(pending, nowMs);
-    this.note("init-received");
-    this.send(response, "response-sent");
+    this.note("init-received", this.#versionOf(pending));
+    this.send(response, "response-sent", this.#versionOf(pending));
   }
 
   /** Sends the final first, because without it the peer cannot open records under the new keys. */
   protected sendFinal(final: Uint8Array, keys: SessionKeys, nowMs: number): void {
-    this.note("response-received");
+    this.note("response-received", this.#versionOf(keys));
     this.endAll();
-    this.send(final, "final-sent");
+    this.send(final, "final-sent", this.#versionOf(keys));
     this.switchKeys(keys, nowMs);
   }
 
   /** Gives up every other exchange. The caller now owns the keys of the pending handshake. */
-  protected acceptFinal(pending: PendingHandshake): void {
-    this.note("final-received");
+  protected acceptFinal(pending: Pending): void {
+    this.note("final-received", this.#versionOf(pending));
     this.pending.remove(pending);
     this.endAll();
     this.failures = 0;
@@ -268,7 +282,8 @@ export class Exchange {
     const rekeyed = this.records.isOpen;
     this.records.switchKeys(keys, nowMs);
     this.#completed += 1;
-    this.outputs.push({ type: "established", rekeyed });
+    this.#lastVersion = this.#versionOf(keys);
+    this.outputs.push({ type: "established", rekeyed, version: this.version });
   }
 
   /** Gives up every exchange under way (rule 4 above). */
@@ -307,18 +322,27 @@ export class Exchange {
     return startInit(this.party, previous?.certificate);
   }
 
-  protected send(payload: Uint8Array, step: ExchangeStep): void {
+  protected send(payload: Uint8Array, step: ExchangeStep, version = this.offered): void {
     this.outputs.push({ type: "transmit", frameType: FRAME_CHANNEL, parts: [payload] });
-    this.note(step);
+    this.note(step, version);
   }
 
-  protected note(step: ExchangeStep): void {
-    this.outputs.push({ type: "exchange", step });
+  protected note(step: ExchangeStep, version = this.version): void {
+    this.outputs.push({ type: "exchange", step, version });
   }
 
   /** An attempt runs or is planned, or new keys wait for their first record. */
   get #hasPlan(): boolean {
     return this.attempt !== undefined || this.#retryAtMs !== undefined || this.unproven !== undefined;
+  }
+
+  #versionOf(exchange: Pending | SessionKeys): ChannelVersion {
+    if ("kemKeyPair" in exchange || ("isHybrid" in exchange && exchange.isHybrid)) return 3;
+    return this.offered === 1 ? 1 : 2;
+  }
+
+  #pendingOf(handshakeId: string): Pending | undefined {
+    return this.pending.findHybrid(handshakeId) ?? this.pending.find(handshakeId);
   }
 
   #start(nowMs: number): void {

@@ -17,22 +17,24 @@ function expected(label: string, from: NodeId, to: NodeId, length: number): Uint
   return new Uint8Array(hkdfSync("sha384", sharedSecret(), salt, info, length));
 }
 
-describe.each([nativeSuite, nobleSuite])("deriveKeys on the $name suite", (suite) => {
-  const keys = deriveKeys(suite, sharedSecret(), TRANSCRIPT, { self: SELF, peer: PEER });
+const cases = [nativeSuite, nobleSuite].flatMap((suite) => [2, 3].map((version) => ({ suite, version })));
+
+describe.each(cases)("deriveKeys of version $version on the $suite.name suite", ({ suite, version }) => {
+  const keys = deriveKeys(suite, sharedSecret(), TRANSCRIPT, { self: SELF, peer: PEER, version });
 
   it("derives the documented key, iv and key id for both directions", () => {
     for (const [direction, from, to] of [
       [keys.send, SELF, PEER],
       [keys.receive, PEER, SELF],
     ] as const) {
-      expect(direction.key).toEqual(expected("sealane/channel/2/key", from, to, 32));
-      expect(direction.iv).toEqual(expected("sealane/channel/2/iv", from, to, 12));
-      expect(direction.keyId).toEqual(expected("sealane/channel/2/id", from, to, 4));
+      expect(direction.key).toEqual(expected(`sealane/channel/${version}/key`, from, to, 32));
+      expect(direction.iv).toEqual(expected(`sealane/channel/${version}/iv`, from, to, 12));
+      expect(direction.keyId).toEqual(expected(`sealane/channel/${version}/id`, from, to, 4));
     }
   });
 
   it("gives both ends the same secrets", () => {
-    const theirs = deriveKeys(suite, sharedSecret(), TRANSCRIPT, { self: PEER, peer: SELF });
+    const theirs = deriveKeys(suite, sharedSecret(), TRANSCRIPT, { self: PEER, peer: SELF, version });
     expect(theirs.send).toEqual(keys.receive);
     expect(theirs.receive).toEqual(keys.send);
   });
@@ -47,7 +49,7 @@ describe.each([nativeSuite, nobleSuite])("deriveKeys on the $name suite", (suite
         suite.wipe(bytes);
       },
     };
-    deriveKeys(watching, secret, TRANSCRIPT, { self: SELF, peer: PEER });
+    deriveKeys(watching, secret, TRANSCRIPT, { self: SELF, peer: PEER, version });
     expect(wiped.map(({ length }) => length)).toEqual([48, 48]);
     expect(wiped[0]).toBe(secret);
     for (const bytes of wiped) expect(bytes.every((byte) => byte === 0)).toBe(true);

@@ -1,12 +1,25 @@
 /** Keeps the handshakes of a responder while they wait for the `final` message. */
-import type { PublicKey } from "@sealane/crypto";
+import type { MlKem, PublicKey } from "@sealane/crypto";
 import type { SessionKeys } from "../records/record-layer.js";
 
 /**
- * The responder's side of an exchange, while it waits for the final. The session keys are not in
- * use yet. The ephemeral key has already been wiped.
+ * The responder's side of an exchange, while it waits for the final. The ephemeral key of the curve
+ * has already been wiped.
  */
-export interface PendingHandshake {
+export type Pending = PendingHandshake | PendingHybrid;
+
+/** Versions 1 and 2 have their keys by now, but do not use them yet. */
+export interface PendingHandshake extends Answered {
+  readonly keys: SessionKeys;
+}
+
+/** Version 3 has only one half of its secret, because the final brings the other. */
+export interface PendingHybrid extends Answered {
+  readonly curveSecret: Uint8Array;
+  readonly kemKeyPair: ReturnType<MlKem["generateKeyPair"]>;
+}
+
+interface Answered {
   /** 8 bytes as hex. */
   readonly handshakeId: string;
   /**
@@ -16,11 +29,10 @@ export interface PendingHandshake {
   readonly transcript: Uint8Array;
   /** The peer's node key, from the certificate in its init. */
   readonly nodeKey: PublicKey;
-  readonly keys: SessionKeys;
 }
 
 interface HeldHandshake {
-  readonly handshake: PendingHandshake;
+  readonly handshake: Pending;
   readonly expiresMs: number;
 }
 
@@ -49,23 +61,28 @@ export class PendingHandshakes {
     return this.#held[0]?.expiresMs ?? Number.POSITIVE_INFINITY;
   }
 
-  /** All handshakes, the newest first. */
+  /** All handshakes of versions 1 and 2, the newest first. */
   get all(): readonly PendingHandshake[] {
-    return this.#held.map(({ handshake }) => handshake).reverse();
+    return this.#held.flatMap(({ handshake }) => ("keys" in handshake ? handshake : [])).reverse();
   }
 
   find(handshakeId: string): PendingHandshake | undefined {
-    return this.#held.find(({ handshake }) => handshake.handshakeId === handshakeId)?.handshake;
+    return this.all.find((handshake) => handshake.handshakeId === handshakeId);
+  }
+
+  findHybrid(handshakeId: string): PendingHybrid | undefined {
+    const handshake = this.#held.find((held) => held.handshake.handshakeId === handshakeId)?.handshake;
+    return handshake === undefined || "keys" in handshake ? undefined : handshake;
   }
 
   /** Adds a handshake with a new id, and owns its keys from now on. */
-  add(handshake: PendingHandshake, nowMs: number): void {
+  add(handshake: Pending, nowMs: number): void {
     this.#held.push({ handshake, expiresMs: nowMs + this.#timeoutMs });
     if (this.#held.length > this.#countMax) wipe(this.#held.splice(0, 1));
   }
 
   /** Removes a handshake without wiping its keys. The caller owns them from now on. */
-  remove(handshake: PendingHandshake): void {
+  remove(handshake: Pending): void {
     this.#held = this.#held.filter((held) => held.handshake !== handshake);
   }
 
@@ -87,7 +104,12 @@ export class PendingHandshakes {
 
 function wipe(held: readonly HeldHandshake[]): void {
   for (const { handshake } of held) {
-    handshake.keys.send.wipe();
-    handshake.keys.receive.wipe();
+    if ("keys" in handshake) {
+      handshake.keys.send.wipe();
+      handshake.keys.receive.wipe();
+    } else {
+      handshake.curveSecret.fill(0);
+      handshake.kemKeyPair.wipe();
+    }
   }
 }

@@ -12,6 +12,8 @@ import type { SendKey } from "./send-key.js";
 
 /** One key for each direction, as one end sees them. Their owner must wipe them. */
 export interface SessionKeys {
+  /** Whether an exchange of version 3 has made them. */
+  readonly isHybrid?: boolean;
   readonly send: SendKey;
   readonly receive: ReceiveKey;
 }

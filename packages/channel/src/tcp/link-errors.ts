@@ -15,6 +15,11 @@ export function refusalOf(reason: string, advice = ""): ConnectionError {
   );
 }
 
+export function notPostQuantum(): ConnectionError {
+  const what = "The other program has no post-quantum key exchange, and `requirePostQuantum` is set.";
+  return new ConnectionError("incompatible", `${what} Update it to Sealane 0.5.0 or later.`);
+}
+
 export function changedBytes(): ConnectionError {
   return interrupted("bytes were changed on the way");
 }

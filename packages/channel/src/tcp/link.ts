@@ -8,7 +8,7 @@ import { type ConnectionOwner, Connection as FrameSocket } from "@sealane/transp
 import { type Address, type NodeId, utf8, WireError } from "@sealane/wire";
 import { Reader, Writer } from "@sealane/wire/codec";
 import { FRAME_CHANNEL, FRAME_FORWARDED, type FrameHead } from "@sealane/wire/messages";
-import type { Channel } from "../channel.js";
+import type { ChannelEnd } from "../channel-end.js";
 import { verifyBulk } from "./bulk.js";
 import { ConnectionError, interrupted } from "./errors.js";
 import {
@@ -23,7 +23,7 @@ import {
   WINDOW_BYTES,
 } from "./frames.js";
 import type { Identity } from "./identity.js";
-import { changedBytes, codeOf, otherProtocol, refusalOf } from "./link-errors.js";
+import { changedBytes, codeOf, notPostQuantum, otherProtocol, refusalOf } from "./link-errors.js";
 import { checkPeer, type Distrust, explain, type Trusted } from "./peer.js";
 import type { Settings } from "./settings.js";
 import { Standing } from "./standing.js";
@@ -67,7 +67,7 @@ export class Link {
   readonly #settings: Settings;
   readonly #socket: FrameSocket;
   readonly #mayGreet: (() => boolean) | undefined;
-  #secured: { readonly channel: Channel; readonly standing: Standing } | undefined;
+  #secured: { readonly channel: ChannelEnd; readonly standing: Standing } | undefined;
   #hasBytes = false;
   #exchangeFrames = 0;
   #sent = 0;
@@ -107,6 +107,11 @@ export class Link {
   /** The certificate with which the other end has greeted. Only a frame from it proves that. */
   get claimed(): Trusted | undefined {
     return this.#secured?.standing.other;
+  }
+
+  /** Whether the keys resist quantum computers. It holds for the life of an open link. */
+  get isPostQuantum(): boolean {
+    return this.#secured?.channel.version === 3;
   }
 
   get tickMs(): number {
@@ -247,7 +252,7 @@ export class Link {
   }
 
   #handleGreeting(version: number, certificate: Uint8Array, sender: NodeId): void {
-    const { keeper, rekeyAfterMs } = this.#settings;
+    const { keeper } = this.#settings;
     const checked = this.#judge(version, certificate, sender);
     if ("error" in checked) {
       keeper.hurry();
@@ -255,7 +260,7 @@ export class Link {
       return;
     }
     const standing = new Standing(keeper, this.own, checked, this.#isFallback);
-    const channel = standing.createChannel(rekeyAfterMs);
+    const channel = standing.createChannel(this.#settings);
     this.#secured = { channel, standing };
     if (this.#socket.dialled) channel.initiate(performance.now());
     this.#drain();
@@ -275,7 +280,7 @@ export class Link {
     return { reason: "same-key", error: new ConnectionError("untrusted", message) };
   }
 
-  #handleRecord(channel: Channel, other: Trusted, payload: Uint8Array): void {
+  #handleRecord(channel: ChannelEnd, other: Trusted, payload: Uint8Array): void {
     const header = new Reader(payload);
     const number = header.u32();
     const bulkAt = payload.length - header.u32();
@@ -306,6 +311,10 @@ export class Link {
         this.owner?.handleOpen?.();
       } else if (output.type === "rejected" && output.code === "certificate-expired") {
         throw new ConnectionError("untrusted", `Cannot trust the other program's certificate: ${explain("expired")}.`);
+      } else if (output.type === "rejected" && output.code === "not-post-quantum") {
+        // Release 0.4.0 knows this reason, and tells its user to update the older program.
+        this.#refuse({ reason: "version", error: notPostQuantum() });
+        return;
       } else if (output.type === "rejected" && output.code !== "collision" && output.code !== "replayed-init") {
         // These two are normal when both ends ask for new keys at once.
         throw interrupted(`the key exchange has failed (${output.code})`);

@@ -25,6 +25,11 @@ export interface ConnectionOptions {
   readonly stallTimeoutMs?: number | undefined;
   /** How long keys are used. Default 1 h. They also change after 2^18 frames. */
   readonly rekeyAfterMs?: number | undefined;
+  /**
+   * Refuses a peer whose keys a later quantum computer could find, which is one of release 0.4.0 or
+   * earlier. By default such a peer is accepted, and the event `not-post-quantum` says so.
+   */
+  readonly requirePostQuantum?: boolean | undefined;
   /** Gets what a program may want to log. No event needs an answer. */
   readonly onEvent?: ((event: ConnectionEvent) => void) | undefined;
 }
@@ -38,6 +43,7 @@ export interface Settings {
   readonly timeoutMs: number;
   readonly stallTimeoutMs: number;
   readonly rekeyAfterMs: number;
+  readonly requirePostQuantum: boolean;
   readonly notify: (event: ConnectionEvent) => void;
 }
 
@@ -45,13 +51,15 @@ export interface Settings {
 export async function readSettings(
   options: ConnectionOptions & { readonly peer?: string | readonly string[] | undefined },
 ): Promise<Settings> {
-  const { host = "127.0.0.1", peer, onEvent } = options;
+  const { host = "127.0.0.1", peer, onEvent, requirePostQuantum = false } = options;
   const names = peer === undefined ? undefined : [peer].flat();
   if (names?.length === 0 || names?.some((name) => typeof name !== "string" || name === "")) {
     throw new TypeError("The option `peer` must be a name, or a list with at least one name.");
   }
   if (typeof host !== "string" || host === "")
     throw new TypeError("The option `host` must be a name or an IP address.");
+  if (typeof requirePostQuantum !== "boolean")
+    throw new TypeError("The option `requirePostQuantum` must be true or false.");
   const times = {
     timeoutMs: wholeNumber("timeoutMs", options.timeoutMs ?? 30_000),
     stallTimeoutMs: wholeNumber("stallTimeoutMs", options.stallTimeoutMs ?? 600_000),
@@ -61,7 +69,7 @@ export async function readSettings(
   const fetched = await source.fetch();
   // The program's code runs later, so it never sees or disturbs a half-made change.
   const notify = (event: ConnectionEvent): void => onEvent && queueMicrotask(() => onEvent(event));
-  return { host, keeper: new Keeper(source, fetched, notify), names, ...times, notify };
+  return { host, keeper: new Keeper(source, fetched, notify), names, ...times, requirePostQuantum, notify };
 }
 
 export function wholeNumber(option: string, value: number, min = 1, max = TIMER_MS_MAX): number {

@@ -4,17 +4,18 @@
  */
 import { CertificateError, type PublicKey } from "@sealane/crypto";
 import type { Issued } from "@sealane/crypto/internal";
+import { mlKemOf } from "@sealane/crypto/ml-kem/internal";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { equalBytes, NodeId } from "@sealane/wire";
-import { Channel } from "../channel.js";
+import { ChannelEnd } from "../channel-end.js";
 import { Exchange } from "../exchange/exchange.js";
 import type { ChannelLimits } from "../limits.js";
-import { RecordLayer } from "../records/record-layer.js";
 import { isSameAuthority, issuerOf } from "./authorities.js";
 import { ConnectionError } from "./errors.js";
 import type { Identity } from "./identity.js";
 import type { Keeper } from "./keeper.js";
 import { quoted, type Trusted } from "./peer.js";
+import type { Settings } from "./settings.js";
 
 /** The links of a listener are replaced over this time, so their key exchanges do not pile up. */
 const SPREAD_MS_MAX = 5000;
@@ -55,13 +56,13 @@ export class Standing {
   }
 
   /** Makes the link's channel. This object judges its certificates, not the strict reader. */
-  createChannel(rekeyAfterMs: number): Channel {
+  createChannel({ rekeyAfterMs, requirePostQuantum }: Settings): ChannelEnd {
     const keyOf = (der: Uint8Array): PublicKey => this.#keyOf(der);
     const options = {
       suite,
       self: this.#own.self,
       peer: NodeId.parse(this.other.peer.fingerprint),
-      trust: { serviceCertificate: this.#authority.der, trusted: () => true },
+      trust: { serviceCertificate: this.#authority.der, trusted: () => true, requirePostQuantum },
       limits: { ...LIMITS, rekeyAtAgeMs: rekeyAfterMs },
     };
     class LinkExchange extends Exchange {
@@ -69,7 +70,7 @@ export class Standing {
         super({ ...party, keyOf }, ...rest);
       }
     }
-    return new Channel(options, { Exchange: LinkExchange, RecordLayer });
+    return new ChannelEnd(options, { Exchange: LinkExchange, kem: mlKemOf(suite) });
   }
 
   /**

@@ -107,6 +107,10 @@ export class ExchangeV1 extends Exchange {
     this.#answered.clear();
   }
 
+  protected override get offered(): 1 {
+    return 1;
+  }
+
   protected override createAttempt(): Attempt {
     return startInitV1(this.party);
   }

@@ -27,16 +27,10 @@ import {
   type HandshakeMessageV1,
 } from "@sealane/wire/channel";
 import { HandshakeError } from "../errors.js";
-import {
-  type Attempt,
-  decode,
-  endorsedKey,
-  importShare,
-  type PeerKeys,
-  SHARE_CURVE,
-  sessionKeys,
-} from "../exchange/handshake.js";
+import { endorsedKey, importShare, type PeerKeys, SHARE_CURVE } from "../exchange/authentication.js";
+import { type Attempt, decode } from "../exchange/handshake.js";
 import type { PendingHandshake } from "../exchange/pending-handshakes.js";
+import { curveSecretOf, type Keying, sessionKeys } from "../exchange/session-keys.js";
 import type { Party } from "../party.js";
 import type { SessionKeys } from "../records/record-layer.js";
 import { deriveKeysV1 } from "./key-schedule.js";
@@ -50,7 +44,7 @@ const SALT_BYTES = 32;
 const CERTIFICATE = "CERTIFICATE";
 /** A final is kind (8) ‖ length of the signature (8) ‖ signature. */
 const FINAL_OVERHEAD_BYTES = 16;
-const KEYING = { derive: deriveKeysV1, format: RECORD_FORMAT_V1 };
+const KEYING: Keying = { version: 1, derive: deriveKeysV1, format: RECORD_FORMAT_V1 };
 
 /** Makes a signed init. Each one has a new ephemeral key and a new salt. */
 export function startInitV1(party: Party): Attempt {
@@ -112,7 +106,7 @@ export function answerInitV1(
     certificate: ownCertificate(party),
   });
   const handshakeId = handshakeIdV1(party, init.share);
-  const keys = sessionKeys(party, KEYING, ephemeral, peerShare, init.salt, handshakeId);
+  const keys = sessionKeys(party, KEYING, curveSecretOf(party, ephemeral, peerShare), init.salt, handshakeId);
   // The final signs the responder's share alone. This share belongs to one answer, so the signature
   // tells which answer is meant.
   return { response, pending: { handshakeId, transcript: share, nodeKey, keys } };
@@ -128,7 +122,7 @@ export function completeResponseV1(
   const { share } = verifyPeer(party, response, concatBytes(response.share, ownShare));
   const final = encodeHandshakeV1({ kind: "final", signature: sign(party, response.share) });
   const salt = init.subarray(init.length - SALT_BYTES); // the last field of our init
-  return { final, keys: sessionKeys(party, KEYING, ephemeral, share, salt, handshakeId) };
+  return { final, keys: sessionKeys(party, KEYING, curveSecretOf(party, ephemeral, share), salt, handshakeId) };
 }
 
 /** Says whether a final belongs to this handshake. */

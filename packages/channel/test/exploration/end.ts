@@ -7,9 +7,10 @@
 import { EndorsementCache } from "@sealane/crypto";
 import { concatBytes } from "@sealane/wire";
 import { FRAME_CHANNEL, FRAME_CONSENSUS, type FrameType } from "@sealane/wire/messages";
-import { Channel, DEFAULT_LIMITS } from "../../src/index.js";
-import { HEADER_BYTES, header, makeWorld, other, type Side } from "../harness.js";
-import { type RecordingSuite, recordingSuite } from "./recording-suite.js";
+import { type Channel, DEFAULT_LIMITS } from "../../src/index.js";
+import { channelOf, HEADER_BYTES, header, makeWorld, other, type Side } from "../harness.js";
+import { type Flaw, withFlaw } from "./forgeries.js";
+import { type Half, type RecordingSuite, recordingSuite } from "./recording-suite.js";
 
 /** A frame that a channel has sent. */
 export interface Frame {
@@ -26,8 +27,22 @@ export type Input =
   | { readonly type: "tick" }
   | { readonly type: "frame"; readonly frame: Frame };
 
+/** The program at one end. */
+export interface Program {
+  readonly side: Side;
+  /** The newest version that it knows. */
+  readonly version: 2 | 3;
+  readonly flaw?: Flaw | undefined;
+}
+
 /** What can be seen of a state from outside. */
 export interface Seen {
+  /** The version of the last exchange. */
+  readonly version: number;
+  /** Whether any exchange has ended with version 2. */
+  readonly hadVersion2: boolean;
+  /** If one of these is broken afterwards, keys that this end has made are known. */
+  readonly fallsWith: readonly Half[];
   readonly state: Channel["state"];
   readonly isOpen: boolean;
   readonly isInExchange: boolean;
@@ -70,11 +85,12 @@ interface Live {
   readonly channel: Channel;
   readonly recorded: RecordingSuite;
   recordsOpened: number;
+  hadVersion2: boolean;
   untilMs: number;
 }
 
 export class End {
-  readonly side: Side;
+  readonly program: Program;
   readonly seen: Seen;
   /** Names the state. Two ends with one id are the same object. */
   readonly id: number;
@@ -84,16 +100,20 @@ export class End {
   #live: Live | undefined;
   static #count = 0;
 
-  private constructor(side: Side, history: readonly Step[], live: Live) {
-    this.side = side;
+  private constructor(program: Program, history: readonly Step[], live: Live) {
+    this.program = program;
     this.id = End.#count++;
     this.#history = history;
     this.#live = live;
-    this.seen = look(side, live);
+    this.seen = look(program.side, live);
   }
 
-  static fresh(side: Side): End {
-    return new End(side, [], makeLive(side));
+  static fresh(program: Program): End {
+    return new End(program, [], makeLive(program));
+  }
+
+  get side(): Side {
+    return this.program.side;
   }
 
   /** Whether the application has asked for the channel, or had something to send. */
@@ -116,7 +136,7 @@ export class End {
     const isWithoutEffect = input.type === "frame" && isRefused && isSilent && !wasDue && wasOpen;
     if (isWithoutEffect) this.#live = live;
     const taken: Taken = {
-      end: isWithoutEffect ? this : new End(this.side, [...this.#history, { input, atMs }], live),
+      end: isWithoutEffect ? this : new End(this.program, [...this.#history, { input, atMs }], live),
       sent,
     };
     this.#taken.set(name, taken);
@@ -124,7 +144,7 @@ export class End {
   }
 
   #replay(): Live {
-    const live = makeLive(this.side);
+    const live = makeLive(this.program);
     for (const { input, atMs } of this.#history) carryOut(this.side, live, input, atMs);
     return live;
   }
@@ -166,22 +186,27 @@ function carryOut(
       live.untilMs = output.type === "wait" ? output.untilMs : Number.POSITIVE_INFINITY;
       return { sent, isRefused, isSilent };
     }
+    if (output.type === "established" && output.version === 2) live.hadVersion2 = true;
     if (output.type === "rejected") isRefused = true;
     else isSilent = false;
     if (output.type === "transmit") sent.push(makeFrame(side, output.frameType, concatBytes(...output.parts)));
   }
 }
 
-function makeFrame(from: Side, frameType: FrameType, payload: Uint8Array): Frame {
-  const bytes = `${from} ${frameType} ${String.fromCharCode(...payload)}`;
+export function makeFrame(from: Side, frameType: FrameType, payload: Uint8Array): Frame {
+  const bytes = `${from} ${frameType} ${Buffer.from(payload).toString("latin1")}`;
   const name =
     frameNames.get(bytes) ?? `${from} ${frameType === FRAME_CHANNEL ? payload[0] : "record"} #${frameNames.size}`;
   frameNames.set(bytes, name);
   return { name, to: other(from), frameType, payload };
 }
 
-function look(side: Side, { channel, recorded, untilMs, recordsOpened }: Live): Seen {
+function look(side: Side, { channel, recorded, untilMs, recordsOpened, hadVersion2 }: Live): Seen {
+  const halves: readonly Half[] = ["the curve", "ML-KEM"];
   return {
+    version: channel.version,
+    hadVersion2,
+    fallsWith: halves.filter((broken) => recorded.secretHalves.some((left) => left.every((half) => half === broken))),
     ...{ state: channel.state, isOpen: channel.isOpen, isInExchange: channel.isInExchange, untilMs, recordsOpened },
     liveKeys: new Set(recorded.liveKeys),
     sendKeys: recorded.keysFrom(world[side].id),
@@ -190,15 +215,16 @@ function look(side: Side, { channel, recorded, untilMs, recordsOpened }: Live): 
   };
 }
 
-function makeLive(side: Side): Live {
-  const recorded = recordingSuite(SEEDS[side]);
-  const channel = new Channel({
-    suite: recorded.suite,
+function makeLive({ side, version, flaw }: Program): Live {
+  // An upgraded program must not draw the bytes of the one before it.
+  const recorded = recordingSuite(SEEDS[side] + (version === 2 ? 4 : 0));
+  const channel = channelOf(version, {
+    suite: withFlaw(recorded.suite, flaw),
     self: world[side],
     peer: world[other(side)].id,
     trust: { serviceCertificate: world.service.certificate, trusted: () => true },
     limits: LIMITS,
     cache,
   });
-  return { channel, recorded, recordsOpened: 0, untilMs: Number.POSITIVE_INFINITY };
+  return { channel, recorded, recordsOpened: 0, hadVersion2: false, untilMs: Number.POSITIVE_INFINITY };
 }

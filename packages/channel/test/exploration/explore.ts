@@ -1,8 +1,8 @@
 /**
  * Explores everything that two real channels can do. An adversary schedules the network: it decides
- * which frame arrives next, which one is lost or comes twice, when a timer runs out, and when a
- * side wants new keys. The search tries all schedules within a budget, until no action leads to a
- * new state.
+ * which frame arrives next, which one is lost, changed or comes twice, when a timer runs out, when
+ * a side wants new keys, and when an old end is upgraded. The search tries all schedules within a
+ * budget, until no action leads to a new state.
  *
  * Two schedules count as one state only if they have the same future. So a state consists of the
  * inputs of both channels that had an effect, with their times (`end.ts`), the bytes under way, the
@@ -13,7 +13,9 @@
  * - No key seals twice with one nonce.
  * - From every state, if the network behaves from then on, both ends get common keys. Until then
  *   they are never both ESTABLISHED with different keys for longer than the time-out.
- * - After that, no ephemeral private key is left.
+ * - After that, no ephemeral private key is left, and the keys have the newest common version.
+ * - An end of version 3 whose peer has always known that version never completes version 2. Its
+ *   keys stay secret if either half is broken afterwards.
  *
  * These laws also hold without two rules of the protocol, which `retries.test.ts` checks: the
  * collision rule, and the responder's own attempt when no final comes.
@@ -21,8 +23,9 @@
  * Good behaviour is one of the actions in each state. So the second law can be read off the
  * explored graph.
  */
+import { other } from "../harness.js";
 import { HANDSHAKE_TIMEOUT_MS } from "./end.js";
-import { type Action, type Budget, Run, SIDES } from "./run.js";
+import { type Action, type Budget, Run, type Setup, SIDES } from "./run.js";
 
 export interface Explored {
   readonly states: number;
@@ -70,8 +73,8 @@ const RECOVERY_MS_MAX = 3 * HANDSHAKE_TIMEOUT_MS;
  * Explores all schedules within the budget.
  * @throws {Error} with the schedule that breaks a law.
  */
-export function explore(budget: Budget): Explored {
-  const first: State = { run: Run.start(budget), before: undefined, by: undefined, good: undefined };
+export function explore(budget: Budget, setup: Setup): Explored {
+  const first: State = { run: Run.start(budget, setup), before: undefined, by: undefined, good: undefined };
   const states = new Map([[first.run.key, first]]);
   let actions = 0;
   let ends = 0;
@@ -80,6 +83,7 @@ export function explore(budget: Budget): Explored {
   for (const state of states.values()) {
     const { run } = state;
     within(state, () => checkNonces(run));
+    within(state, () => checkHybrid(run, setup));
     if (run.actions.length === 0) ends += 1;
     const good = goodAction(run);
     for (const by of run.actions) {
@@ -159,7 +163,9 @@ function finish(start: Run): Recovery {
     run = run.take(action ?? { type: "initiate", side: "low" });
   }
   const ms = run.nowMs - start.nowMs;
+  const common = Math.min(...SIDES.map((side) => run.ends[side].program.version));
   for (const side of SIDES) {
+    if (run.ends[side].seen.version !== common) throw new Error(`${side} does not end with version ${common}`);
     if (run.ends[side].seen.liveShares > 0) throw new Error(`${side} still has an ephemeral private key`);
   }
   for (const [side, peer] of [
@@ -181,6 +187,16 @@ function checkNonces(run: Run): void {
   }
 }
 
+function checkHybrid(run: Run, { old }: Setup): void {
+  for (const side of SIDES) {
+    const { program, seen } = run.ends[side];
+    if (program.version === 2 || other(side) === old) continue;
+    if (seen.hadVersion2) throw new Error(`a downgrade of ${side}`);
+    const [half] = seen.fallsWith;
+    if (seen.isOpen && half !== undefined) throw new Error(`keys of ${side} fall if ${half} is broken`);
+  }
+}
+
 /** Names the schedule in an error, so anyone can repeat it. */
 function within<T>(state: State, check: () => T): T {
   try {
@@ -199,5 +215,5 @@ function scheduleOf(state: State): string {
 }
 
 function show(action: Action): string {
-  return `${action.type} ${"side" in action ? action.side : action.frame}`;
+  return `${action.type} ${"side" in action ? action.side : action.frame}${"change" in action ? ` with ${action.change}` : ""}`;
 }

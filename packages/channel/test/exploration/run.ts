@@ -2,8 +2,10 @@
  * Two ends, a network that keeps every frame until it is told what to do with it, and a clock that
  * moves only to the next timer. Immutable.
  */
+import { FRAME_CHANNEL } from "@sealane/wire/messages";
 import { other, type Side } from "../harness.js";
-import { End, type Frame, type Input, REKEY_AT_AGE_MS } from "./end.js";
+import { End, type Frame, type Input, makeFrame, REKEY_AT_AGE_MS } from "./end.js";
+import { type Flaw, forgeriesOf } from "./forgeries.js";
 
 export const SIDES = ["low", "high"] as const;
 
@@ -22,16 +24,31 @@ export interface Budget {
   readonly delays: number;
   /** How many records the two sides seal. */
   readonly records: number;
+  /** How often a changed copy of a message arrives. */
+  readonly forgeries: number;
+  /** How often the old end restarts with version 3. Its earlier frames stay under way. */
+  readonly upgrades: number;
+}
+
+/** The programs at the start. By default both know version 3, and have no flaw. */
+export interface Setup {
+  /** This end knows only version 2. */
+  readonly old?: Side;
+  readonly flaw?: Flaw;
 }
 
 export type Action =
-  | { readonly type: "initiate" | "tick" | "seal"; readonly side: Side }
+  | { readonly type: "initiate" | "tick" | "seal" | "upgrade"; readonly side: Side }
+  /** A changed copy arrives, and the frame itself stays under way. */
+  | { readonly type: "forge"; readonly frame: string; readonly change: string }
   /** `frame` names a frame under way. A duplicated one arrives and stays under way. */
   | { readonly type: "deliver" | "lose" | "duplicate"; readonly frame: string };
 
 interface Snapshot {
   readonly nowMs: number;
   readonly ends: Readonly<Record<Side, End>>;
+  /** What the old end is after its upgrade. */
+  readonly upgraded: End | undefined;
   /** The frames under way, in the order in which they were sent. */
   readonly inFlight: readonly Frame[];
   readonly left: Budget;
@@ -48,9 +65,10 @@ export class Run {
   }
 
   /** @param left - What may still happen. */
-  static start(left: Budget): Run {
-    const ends = { low: End.fresh("low"), high: End.fresh("high") };
-    return new Run({ nowMs: 0, ends, inFlight: [], left, initiated: [] });
+  static start(left: Budget, { old, flaw }: Setup): Run {
+    const fresh = (side: Side, version: 2 | 3 = side === old ? 2 : 3): End => End.fresh({ side, version, flaw });
+    const ends = { low: fresh("low"), high: fresh("high") };
+    return new Run({ nowMs: 0, ends, upgraded: old && fresh(old, 3), inFlight: [], left, initiated: [] });
   }
 
   /**
@@ -79,8 +97,11 @@ export class Run {
   get key(): string {
     const { nowMs, ends, inFlight, left, initiated } = this.#at;
     const budget = [...Object.values(left), initiated.toSorted()];
-    if (this.isClean)
-      return [...budget, ...SIDES.map((side) => `${ends[side].seen.isOpen}${ends[side].seen.untilMs - nowMs}`)].join();
+    if (this.isClean) {
+      const shown = ({ seen }: End): string =>
+        `${seen.isOpen} ${seen.version} ${seen.hadVersion2} ${seen.fallsWith} ${seen.untilMs - nowMs}`;
+      return [...budget, shown(ends.low), shown(ends.high)].join();
+    }
     return [...budget, nowMs, ends.low.id, ends.high.id, ...inFlight.map(({ name }) => name).toSorted()].join();
   }
 
@@ -108,9 +129,13 @@ export class Run {
       { type: "deliver", frame },
       ...(left.losses > 0 ? [{ type: "lose", frame } as const] : []),
       ...(left.duplicates > 0 ? [{ type: "duplicate", frame } as const] : []),
+      ...(left.forgeries > 0 ? Object.keys(this.#forgeriesOf(frame)) : []).map(
+        (change) => ({ type: "forge", frame, change }) as const,
+      ),
     ]);
     const sides = SIDES.flatMap((side): readonly Action[] => [
       ...(left.initiates > 0 && !initiated.includes(side) ? [{ type: "initiate", side } as const] : []),
+      ...(left.upgrades > 0 && this.ends[side].program.version === 2 ? [{ type: "upgrade", side } as const] : []),
       ...(left.records > 0 ? [{ type: "seal", side } as const] : []),
       ...(this.#costOfTick(side) === undefined || this.#isAffordable(side) ? [{ type: "tick", side } as const] : []),
     ]);
@@ -130,6 +155,20 @@ export class Run {
         }).#input(action.side, { type: action.type });
       case "seal":
         return this.#with({ left: { ...left, records: left.records - 1 } }).#input(action.side, { type: action.type });
+      case "upgrade":
+        // A node begins an exchange when it starts.
+        return this.#with({
+          ends: { ...this.ends, [action.side]: this.#at.upgraded },
+          left: { ...left, upgrades: left.upgrades - 1 },
+        }).#input(action.side, { type: "initiate" });
+      case "forge": {
+        const frame = this.#forgeriesOf(action.frame)[action.change];
+        if (frame === undefined) throw new RangeError(`${action.frame} is not in flight`);
+        return this.#with({ left: { ...left, forgeries: left.forgeries - 1 } }).#input(frame.to, {
+          type: "frame",
+          frame,
+        });
+      }
       case "tick": {
         const cost = this.#costOfTick(action.side);
         const paid = cost === undefined ? left : { ...left, [cost]: left[cost] - 1 };
@@ -186,6 +225,15 @@ export class Run {
     const cost = this.#costOfTick(side);
     if (cost === "delays" && !Number.isFinite(this.timer(side))) return false;
     return cost === undefined || this.#at.left[cost] > 0;
+  }
+
+  #forgeriesOf(name: string): Readonly<Record<string, Frame>> {
+    const frame = this.inFlight.find((each) => each.name === name);
+    if (frame?.frameType !== FRAME_CHANNEL) return {};
+    const changed = Object.entries(forgeriesOf(frame.payload));
+    return Object.fromEntries(
+      changed.map(([change, bytes]) => [change, makeFrame(other(frame.to), FRAME_CHANNEL, bytes)]),
+    );
   }
 
   #input(side: Side, input: Input): Run {

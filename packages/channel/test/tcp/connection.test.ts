@@ -73,3 +73,11 @@ test("a wrong argument is refused, and the connection continues", async () => {
   await Promise.all([client.send("fine"), client.close()]);
   expect(await textsOf(server)).toEqual(["fine"]);
 });
+
+test("two programs of this release meet `requirePostQuantum`, and report nothing", async () => {
+  const { client, server, events, serverEvents } = await startPair({ requirePostQuantum: true });
+  await client.send("hello");
+  expect((await server.receive())?.text).toBe("hello");
+  expect([events.all, serverEvents.all]).toEqual([[], []]);
+  await expect(startPair({ requirePostQuantum: "false" })).rejects.toThrow("must be true or false");
+});

@@ -43,6 +43,7 @@ import {
   type SealedBytes,
   type SealingStream,
 } from "../suite.js";
+import { nativeMlKem } from "./native-ml-kem.js";
 import {
   checkAeadKey,
   checkOwnPoint,
@@ -111,6 +112,7 @@ export const nativeSuite: CryptoSuite = {
     checkSameCurve(own, peer);
     return plain(diffieHellman({ privateKey: privateKeys.get(own), publicKey: publicObjectOf(peer) }));
   },
+  mlKem: /* @__PURE__ */ nativeMlKem(),
   aead: (key) => new NativeAeadKey(key),
   sealingStream,
   openingStream,

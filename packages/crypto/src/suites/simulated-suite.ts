@@ -23,6 +23,7 @@ import {
   type SealingStream,
 } from "../suite.js";
 import { checkSecretLength, type KeyWrapping } from "./key-wrapping.js";
+import { ML_KEM_PUBLIC_KEY_BYTES, ML_KEM_SECRET_BYTES, type MlKem, mlKemKeyPair } from "./ml-kem.js";
 import { checkAeadKey, checkSameCurve } from "./suite-secrets.js";
 
 interface SimulatedPrivateKey extends PrivateKey {
@@ -35,6 +36,7 @@ const AGREEING = label("agree");
 const SEALING = label("seal");
 const POINT = label("point");
 const WRAPPING = label("wrap");
+const ENCAPSULATING = label("encapsulate");
 
 /** @param randomBytes - Must return exactly `length` bytes. The same bytes make the same run. */
 export function simulatedSuite(randomBytes: (length: number) => Uint8Array): CryptoSuite {
@@ -74,6 +76,7 @@ export function simulatedSuite(randomBytes: (length: number) => Uint8Array): Cry
       const points = [own(key).point, peer.point];
       return digest(curveFacts(key.curve).fieldBytes, [AGREEING, ...points.sort(compare)]);
     },
+    mlKem: simulatedMlKem(randomBytes),
     aead: (key) => {
       checkAeadKey(key);
       return aeadKey(key.slice());
@@ -87,6 +90,24 @@ export function simulatedSuite(randomBytes: (length: number) => Uint8Array): Cry
       if (secret instanceof Uint8Array) secret.fill(0);
     },
     equal,
+  };
+}
+
+/** The secret is a digest of the public key and the ciphertext, which have the same length. */
+function simulatedMlKem(randomBytes: (length: number) => Uint8Array): MlKem {
+  const draw = (): Uint8Array => digest(ML_KEM_PUBLIC_KEY_BYTES, [randomBytes(16)]);
+  const secretOf = (key: Uint8Array, ciphertext: Uint8Array): Uint8Array =>
+    digest(ML_KEM_SECRET_BYTES, [ENCAPSULATING, key, ciphertext]);
+  return {
+    generateKeyPair: () => {
+      const key = draw();
+      return mlKemKeyPair(key, key.slice(), secretOf);
+    },
+    encapsulate: (key) => {
+      if (key.length !== ML_KEM_PUBLIC_KEY_BYTES) throw new CryptoError("malformed", "ML-KEM key");
+      const ciphertext = draw();
+      return { ciphertext, secret: secretOf(key, ciphertext) };
+    },
   };
 }
 

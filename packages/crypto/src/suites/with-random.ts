@@ -30,6 +30,8 @@ export function withRandom(suite: CryptoSuite, randomBytes: (length: number) => 
     ...suite,
     name: `${suite.name} with given randomness`,
     randomBytes: draw,
+    // A suite's own ML-KEM takes no random bytes from outside, and the portable one does.
+    mlKem: undefined,
     generateKeyPair: (curve) => {
       const { noble, fieldBytes } = nobleCurve(curve);
       const scalar = mapHashToField(draw(fieldBytes * SEED_FACTOR), noble.Point.Fn.ORDER);

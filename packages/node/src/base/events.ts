@@ -26,7 +26,14 @@ export type SnapshotProblem = LedgerErrorCode | "differs" | "no-receipt";
 export type NodeEvent = { readonly atMs: number } & Happening;
 
 export type Happening =
-  | { readonly type: "exchange"; readonly peer: NodeId; readonly step: string; readonly direction: Direction }
+  | {
+      readonly type: "exchange";
+      readonly peer: NodeId;
+      readonly step: string;
+      readonly direction: Direction;
+      /** The version of the channel. An init that this node sends has the one that it offers. */
+      readonly version?: number;
+    }
   | {
       readonly type: "header";
       readonly peer: NodeId;
@@ -52,7 +59,8 @@ export type Happening =
   | { readonly type: "channel"; readonly peer: NodeId; readonly state: string; readonly open: boolean }
   /**
    * This node has refused a message. With the code `release-0.1.0`, it can read none of this peer's
-   * messages until the peer is upgraded.
+   * messages until the peer is upgraded. With `release-before-0.5.0`, the service has formats that
+   * the peer lacks. Each of the two comes once, and further refusals have the channel's own codes.
    */
   | { readonly type: "rejected"; readonly peer: NodeId; readonly code: string }
   | { readonly type: "role"; readonly role: Role; readonly view: View }

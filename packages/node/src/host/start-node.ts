@@ -26,6 +26,7 @@ import { type JoinService, type ListenOptions, type NodeOptions, settingsOf } fr
 import { recover, restore } from "./start/recover.js";
 import { recoverByShares, restoreByShares } from "./start/recover-by-shares.js";
 import { resume } from "./start/resume.js";
+import { withMlKem } from "./with-ml-kem.js";
 import { withPeers } from "./with-peers.js";
 
 interface StartedNode extends RunningNode {
@@ -43,8 +44,9 @@ interface StartedNode extends RunningNode {
  * await node.stop();
  */
 export async function startNode(options: NodeOptions): Promise<StartedNode> {
-  const settings = settingsOf(options);
+  const checked = settingsOf(options);
   await guardProcess(options);
+  const settings = { ...checked, suite: await withMlKem(checked.suite) };
   const { attestation } = options;
   const dataDir = new DataDir(options.dataDir, settings.observer, attestation && formatOf(attestation));
   await planFor(dataDir, options.service); // It checks before anything is made in the directory.

@@ -3,6 +3,7 @@
  * disks and the clocks are simulated, and one seed decides everything.
  */
 import { type CryptoSuite, pemEncode, withRandom } from "@sealane/crypto";
+import { mlKemOf } from "@sealane/crypto/ml-kem/internal";
 import { simulatedSuite } from "@sealane/crypto/simulated";
 import type { BackupPlace } from "@sealane/ledger/backup";
 import { type TestUser, userWithKey } from "@sealane/node/core";
@@ -65,7 +66,8 @@ export class Cluster {
     this.#options = options;
     this.random = new SeededRandom(options.seed);
     const draw = (length: number): Uint8Array => this.random.bytes(length);
-    this.#suite = options.suite === undefined ? simulatedSuite(draw) : withRandom(options.suite, draw);
+    const suite = options.suite === undefined ? simulatedSuite(draw) : withRandom(options.suite, draw);
+    this.#suite = { ...suite, mlKem: mlKemOf(suite) };
     const network = inMemoryNetwork({ random: () => this.random.float() });
     this.network = network;
     this.network.advance(this.#nowMs);

@@ -31,7 +31,8 @@ const channelFields = {
    * state.
    */
   open: boolean,
-  version: oneOf(1, 2),
+  /** The version of the last key exchange. Version 3 resists quantum computers. */
+  version: oneOf(1, 2, 3),
   keyAgeMs: nullable(Count),
   /** Messages sent and received under the current key. */
   sent: Count,

@@ -62,6 +62,21 @@ test.each(SIGNATURES)(
   },
 );
 
+test("version 3 has a field of ML-KEM in the response and in the final, and the init of version 2", () => {
+  const [kem, id, [signature = fill(0, 0)]] = [fill(1568, 0xaa), RESPONSE.handshakeId, SIGNATURES];
+  const response = encodeResponseUnsigned({ ...RESPONSE, kemKey: kem });
+  const final = encodeFinalUnsigned(id, kem);
+  const head = `0300000000000000${hex(id)}`;
+  expect(hex(response)).toBe(`1100000000000000${head}${"33".repeat(32)}${"44".repeat(97)}${hex(kem)}03000000555555`);
+  expect(hex(final)).toBe(`1200000000000000${head}${hex(kem)}`);
+  expect(hex(encodeConfirm(id, 3))).toBe(`1300000000000000${head}`);
+  expect(codeOf(concatBytes(response, signature))).toMatchObject({ ...RESPONSE, kemKey: kem, signed: response });
+  expect(codeOf(concatBytes(final, signature))).toMatchObject({ kemCiphertext: kem, signed: final, signature });
+  expect(codeOf(concatBytes(UNSIGNED.init.with(8, 3), signature))).toBe("unknown-kind");
+  expect(codeOf(concatBytes(UNSIGNED.final.with(8, 3), signature))).toBe("truncated");
+  expect(() => encodeFinalUnsigned(id, kem.subarray(1))).toThrow(RangeError);
+});
+
 test("a confirm has a header and a record trailer", () => {
   const header = encodeConfirm(RESPONSE.handshakeId);
   const confirm = concatBytes(header, encodeRecordTrailer(TRAILER));

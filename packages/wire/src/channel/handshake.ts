@@ -1,12 +1,15 @@
 /**
  * The messages of the key exchange (docs/spec/channel.md §2) and the trailer of every record
- * (docs/spec/channel.md §5), both in version 2 of the channel protocol.
+ * (docs/spec/channel.md §5), in versions 2 and 3 of the channel protocol.
  *
  *     init      u64 16 | u64 2 | initiator id (32) | responder id (32) | nonce (32) | share (97) | u32 length ‖ certificate | signature
- *     response  u64 17 | u64 2 | handshake id (8) | nonce (32) | share (97) | u32 length ‖ certificate | signature
- *     final     u64 18 | u64 2 | handshake id (8) | signature
- *     confirm   u64 19 | u64 2 | handshake id (8) | record trailer
+ *     response  u64 17 | u64 3 | handshake id (8) | nonce (32) | share (97) | ML-KEM key (1,568) | u32 length ‖ certificate | signature
+ *     final     u64 18 | u64 3 | handshake id (8) | ML-KEM ciphertext (1,568) | signature
+ *     confirm   u64 19 | u64 3 | handshake id (8) | record trailer
  *     trailer   key id (4) | u64 counter | tag (16)
+ *
+ * Both versions begin with the same init. In version 2 the other messages have `u64 2`, and no
+ * field of ML-KEM.
  *
  * The signature fills the rest of the message: 96 bytes for P-384, 64 for P-256. It covers the
  * bytes before it. So encoding takes two steps: `encode…Unsigned` returns those bytes, and the
@@ -21,6 +24,7 @@ import type { NodeId } from "../ids.js";
 import { NODE_ID_BYTES, nodeIdBytes, nodeIdFromBytes } from "../ids.js";
 
 const VERSION = 2;
+const VERSION_HYBRID = 3;
 const INIT = 16;
 const RESPONSE = 17;
 const FINAL = 18;
@@ -31,6 +35,8 @@ export const HANDSHAKE_ID_BYTES = 8;
 export const HANDSHAKE_NONCE_BYTES = 32;
 /** A P-384 point in uncompressed SEC1 form: 0x04 ‖ X ‖ Y. */
 export const KEY_SHARE_BYTES = 97;
+/** A public key of ML-KEM-1024 has this length, and so has a ciphertext (FIPS 203, table 3). */
+const ML_KEM_BYTES = 1568;
 /** A P-384 certificate with a few names has less than 1 KiB. */
 export const CERTIFICATE_BYTES_MAX = 8 * 1024;
 const SIGNATURE_BYTES_P384 = 96;
@@ -59,6 +65,8 @@ export interface ChannelResponseFields {
   readonly handshakeId: Uint8Array;
   readonly nonce: Uint8Array;
   readonly share: Uint8Array;
+  /** The responder's ML-KEM key. A response has it in version 3, and lacks it in version 2. */
+  readonly kemKey?: Uint8Array | undefined;
   readonly certificate: Uint8Array;
 }
 
@@ -80,6 +88,8 @@ export interface ChannelResponse extends ChannelResponseFields, Signed {
 export interface ChannelFinal extends Signed {
   readonly kind: "final";
   readonly handshakeId: Uint8Array;
+  /** The ML-KEM ciphertext. A final has it in version 3, and lacks it in version 2. */
+  readonly kemCiphertext?: Uint8Array | undefined;
 }
 
 /** A record under the new keys, with an empty plaintext. `header` is its additional data. */
@@ -113,26 +123,29 @@ export function encodeInitUnsigned({ initiator, responder, nonce, share, certifi
 }
 
 /** Returns a response without its signature. */
-export function encodeResponseUnsigned({ handshakeId, nonce, share, certificate }: ChannelResponseFields): Uint8Array {
+export function encodeResponseUnsigned(fields: ChannelResponseFields): Uint8Array {
+  const { handshakeId, nonce, share, kemKey, certificate } = fields;
   checkLength("handshake id", handshakeId, HANDSHAKE_ID_BYTES);
   checkExchangeFields(nonce, share, certificate);
-  const writer = new Writer(RESPONSE_FIXED_BYTES + certificate.length).u64(RESPONSE).u64(VERSION).bytes(handshakeId);
-  return writer.bytes(nonce).bytes(share).blob32(certificate).done();
+  const { version, kem } = versionWith("ML-KEM key", kemKey);
+  const writer = new Writer(RESPONSE_FIXED_BYTES + kem.length + certificate.length).u64(RESPONSE).u64(version);
+  return writer.bytes(handshakeId).bytes(nonce).bytes(share).bytes(kem).blob32(certificate).done();
 }
 
-/** Returns a final without its signature. */
-export function encodeFinalUnsigned(handshakeId: Uint8Array): Uint8Array {
+/** Returns a final without its signature. With a ciphertext it has version 3. */
+export function encodeFinalUnsigned(handshakeId: Uint8Array, kemCiphertext?: Uint8Array): Uint8Array {
   checkLength("handshake id", handshakeId, HANDSHAKE_ID_BYTES);
-  return new Writer(24).u64(FINAL).u64(VERSION).bytes(handshakeId).done();
+  const { version, kem } = versionWith("ML-KEM ciphertext", kemCiphertext);
+  return new Writer(24 + kem.length).u64(FINAL).u64(version).bytes(handshakeId).bytes(kem).done();
 }
 
 /**
  * Returns a confirm without its record trailer. These bytes are the header that the record
  * authenticates.
  */
-export function encodeConfirm(handshakeId: Uint8Array): Uint8Array {
+export function encodeConfirm(handshakeId: Uint8Array, version: 2 | 3 = VERSION): Uint8Array {
   checkLength("handshake id", handshakeId, HANDSHAKE_ID_BYTES);
-  return new Writer(24).u64(CONFIRM).u64(VERSION).bytes(handshakeId).done();
+  return new Writer(24).u64(CONFIRM).u64(version).bytes(handshakeId).done();
 }
 
 /** @throws {RangeError} when a length is wrong or the counter is not from 1 to 2^53 − 1. */
@@ -165,29 +178,46 @@ export function decodeHandshake(payload: Uint8Array): HandshakeMessage {
   const kind = reader.u64("key exchange kind");
   if (kind < INIT || kind > CONFIRM) throw new WireError("unknown-kind", `unknown key exchange kind ${kind}`);
   const version = reader.u64("version");
-  if (version !== VERSION)
-    throw new WireError("unknown-kind", `the key exchange has version ${version}, not ${VERSION}`);
+  const isHybrid = version === VERSION_HYBRID && kind !== INIT;
+  if (version !== VERSION && !isHybrid) {
+    throw new WireError("unknown-kind", `this message of the key exchange has no version ${version}`);
+  }
   if (kind === INIT) {
     const initiator = nodeIdFromBytes(reader.bytes(NODE_ID_BYTES, "initiator id"));
     const responder = nodeIdFromBytes(reader.bytes(NODE_ID_BYTES, "responder id"));
-    return { kind: "init", initiator, responder, ...readExchangeFields(reader), ...readSignature(reader, payload) };
+    return {
+      kind: "init",
+      initiator,
+      responder,
+      ...readExchangeFields(reader, false),
+      ...readSignature(reader, payload),
+    };
   }
   const handshakeId = reader.bytes(HANDSHAKE_ID_BYTES, "handshake id");
   if (kind === RESPONSE)
-    return { kind: "response", handshakeId, ...readExchangeFields(reader), ...readSignature(reader, payload) };
-  if (kind === FINAL) return { kind: "final", handshakeId, ...readSignature(reader, payload) };
+    return {
+      kind: "response",
+      handshakeId,
+      ...readExchangeFields(reader, isHybrid),
+      ...readSignature(reader, payload),
+    };
+  if (kind === FINAL) {
+    const kem = isHybrid && { kemCiphertext: reader.bytes(ML_KEM_BYTES, "ML-KEM ciphertext") };
+    return { kind: "final", handshakeId, ...kem, ...readSignature(reader, payload) };
+  }
   const header = payload.subarray(0, reader.offset);
   const trailer = readRecordTrailer(reader);
   reader.done();
   return { kind: "confirm", handshakeId, header, ...trailer };
 }
 
-function readExchangeFields(reader: Reader): { nonce: Uint8Array; share: Uint8Array; certificate: Uint8Array } {
+function readExchangeFields(reader: Reader, hasKemKey: boolean): Omit<ChannelResponseFields, "handshakeId"> {
   const nonce = reader.bytes(HANDSHAKE_NONCE_BYTES, "nonce");
   const share = reader.bytes(KEY_SHARE_BYTES, "key share");
+  const kem = hasKemKey && { kemKey: reader.bytes(ML_KEM_BYTES, "ML-KEM key") };
   const certificate = reader.blob32(CERTIFICATE_BYTES_MAX, "certificate");
   if (certificate.length === 0) throw new WireError("malformed", "the certificate is empty");
-  return { nonce, share, certificate };
+  return { nonce, share, ...kem, certificate };
 }
 
 /** The signature has no length field: it is the rest of the message. */
@@ -208,6 +238,13 @@ function readRecordTrailer(reader: Reader): RecordTrailer {
   const tag = reader.bytes(TAG_BYTES, "tag");
   if (counter === 0) throw new WireError("out-of-range", "record counters start at 1");
   return { keyId, counter, tag };
+}
+
+/** The field of ML-KEM decides the version of a message. */
+function versionWith(field: string, kem: Uint8Array | undefined): { version: number; kem: Uint8Array } {
+  if (kem === undefined) return { version: VERSION, kem: new Uint8Array(0) };
+  checkLength(field, kem, ML_KEM_BYTES);
+  return { version: VERSION_HYBRID, kem };
 }
 
 function checkExchangeFields(nonce: Uint8Array, share: Uint8Array, certificate: Uint8Array): void {

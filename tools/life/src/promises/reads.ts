@@ -1,12 +1,14 @@
-/** Reads and lists show the newest committed values. */
+/** Reads and lists show the newest committed values. Those that are forwarded stay secret. */
 import { deepStrictEqual } from "node:assert";
 import { errorCode } from "@sealane/wire";
+import { parseNodeState } from "@sealane/wire/api";
 import { DEED, KEYS, type Service } from "../service.js";
 import type { Check } from "./promise.js";
 
-export function reads({ model }: Service): Check {
+export function reads(service: Service): Check {
+  const { model } = service;
   return {
-    async check({ client }) {
+    async check({ node, client }) {
       const { accounts } = model;
       deepStrictEqual(await client.call("GET /accounts"), { accounts: [...accounts] });
       for (const key of [DEED, ...KEYS]) {
@@ -15,6 +17,13 @@ export function reads({ model }: Service): Check {
         });
         deepStrictEqual({ key, value }, { key, value: accounts.get(key) });
       }
+      if (Number((await service.get(node, "/node/upgrade")).formats) < 4) return;
+      const { channels } = parseNodeState(await service.get(node, "/node/state?channelVersion=3"));
+      deepStrictEqual(
+        channels.filter(({ open, version }) => open && version !== 3),
+        [],
+        "a channel is not post-quantum",
+      );
     },
   };
 }

@@ -7,13 +7,17 @@ import { concatBytes, utf8 } from "@sealane/wire";
 import { decodeHandshake } from "@sealane/wire/channel";
 import { FRAME_CONSENSUS, FRAME_FORWARDED } from "@sealane/wire/messages";
 import { alice, bob, repeatingSuite, service } from "./identities.js";
-import { FORMATS, type Sample } from "./sample.js";
+import { FORMATS, type Format, type Sample } from "./sample.js";
 
 export function exchangeSamples(): readonly Sample[] {
-  const format = FORMATS.channel;
+  // Without parts for ML-KEM, a channel speaks only version 2.
+  return [...samplesOf(FORMATS.channel, {}), ...samplesOf(FORMATS.hybridChannel)];
+}
+
+function samplesOf(format: Format, parts?: Record<string, never>): readonly Sample[] {
   const trust = { serviceCertificate: service.certificate, trusted: () => true };
-  const atAlice = new Channel({ suite: repeatingSuite(0xa1), self: alice, peer: bob.id, trust });
-  const atBob = new Channel({ suite: repeatingSuite(0xb1), self: bob, peer: alice.id, trust });
+  const atAlice = new Channel({ suite: repeatingSuite(0xa1), self: alice, peer: bob.id, trust }, parts);
+  const atBob = new Channel({ suite: repeatingSuite(0xb1), self: bob, peer: alice.id, trust }, parts);
 
   const samples: Sample[] = [];
   atAlice.initiate(0);
@@ -57,5 +61,7 @@ function nextFrame(channel: Channel, kind: string): Uint8Array {
 }
 
 function failure(what: string): Error {
-  return new Error(`The key exchange ${what}. A changed exchange needs a new version: ${FORMATS.channel.number}.`);
+  return new Error(
+    `The key exchange ${what}. A changed exchange needs a new version: ${FORMATS.hybridChannel.number}.`,
+  );
 }

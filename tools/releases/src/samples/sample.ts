@@ -25,6 +25,7 @@ const SERVICE_FORMATS = "FORMATS_NEWEST in packages/node/src/core/state/formats.
 /** A new version of a format gets a row of its own, and samples of its own. */
 export const FORMATS = {
   channel: { name: "channel/2", number: CHANNEL_VERSION },
+  hybridChannel: { name: "channel/3", number: "VERSION_HYBRID in packages/wire/src/channel/handshake.ts" },
   consensusOfCcf: { name: "consensus/1", number: CHANNEL_VERSION },
   consensus: { name: "consensus/2", number: `${CHANNEL_VERSION}, with ${SERVICE_FORMATS}` },
   link: { name: "link/1", number: "MAGIC in packages/transport/src/tcp/link-frame.ts" },

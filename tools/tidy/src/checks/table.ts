@@ -90,13 +90,14 @@ const attestation: Part = {
   ),
   node: ["node:crypto"],
 };
-const channel = pure(["@sealane/crypto", ...WIRE]);
+const channel = pure(["@sealane/crypto", "@sealane/crypto/ml-kem", ...WIRE]);
 const transport = pure(WIRE);
 const client = pure(["@sealane/crypto", "@sealane/crypto/input", ...VERIFY, ...WIRE]);
 const receipt = pure(["@sealane/crypto/input", ...VERIFY, "@sealane/wire"]);
 const sim = pure(
   [
     ...PURE_PACKAGES,
+    "@sealane/crypto/ml-kem",
     "@sealane/crypto/simulated",
     "@sealane/ledger/testing",
     "@sealane/node/core",
@@ -141,6 +142,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     crypto,
     beside(crypto, "src/native.ts", { node: ["node:crypto"] }),
     { ...crypto, entry: "src/simulated.ts" },
+    { ...pure([], ["@noble/post-quantum"]), entry: "src/portable-ml-kem.ts" },
     { ...pure([]), entry: "src/input.ts" },
     beside(crypto, "src/files.ts", { node: ["node:crypto", "node:fs/promises"] }),
     { ...pure([], ["@noble/curves", "@noble/hashes"]), entry: "src/verifier.ts" },
@@ -202,6 +204,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         ...PURE_PACKAGES,
         "@sealane/attestation",
         "@sealane/crypto/files",
+        "@sealane/crypto/ml-kem",
         "@sealane/crypto/native",
         "@sealane/ledger/files",
         "@sealane/ledger/receipt",

@@ -89,7 +89,8 @@ export class Session {
     this.#options = options;
     this.#plan = plan;
     const { version, ...channelOptions } = options;
-    this.#channel = new (version === 1 ? ChannelV1 : Channel)(channelOptions);
+    // Without parts for ML-KEM, a channel speaks the version that the flag names.
+    this.#channel = version === 1 ? new ChannelV1(channelOptions) : new Channel(channelOptions, {});
     this.#startMs = nowMs();
     this.#lastFrameMs = this.#startMs;
     this.ended = new Promise((resolve) => {

@@ -11,6 +11,7 @@ import { snapshotEvidence } from "@sealane/ledger/snapshot";
 import { type NodeId, type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
 import { overloaded } from "../../base/errors.js";
+import { formatsIn } from "../../base/tables.js";
 import type { QueueState } from "../../base/vitals.js";
 import { type LogConfig, patienceOf } from "../state/config.js";
 import { type CurrentService, KnownServices } from "../state/known-services.js";
@@ -92,6 +93,11 @@ export class ReplicatedLog {
 
   get store(): Store {
     return this.state.store;
+  }
+
+  /** The formats that the service uses after the latest entry. */
+  get formats(): number {
+    return formatsIn(this.store.read("latest"));
   }
 
   /** The identity of the service after the latest entry. */

@@ -3,14 +3,15 @@
  * a channel. `admit` lets in a few others for a short time. So strangers cannot fill this node's
  * memory.
  */
-import { Channel, type ChannelSelf, type FrameVerdict } from "@sealane/channel";
-import { EndorsementCache } from "@sealane/crypto";
+import { ChannelEnd, type ChannelOptions, type ChannelSelf, type FrameVerdict } from "@sealane/channel/internal";
+import { EndorsementCache, type MlKem } from "@sealane/crypto";
 import type { NodeId } from "@sealane/wire";
 import type { NetworkNode, PeerState } from "@sealane/wire/api";
 import { FRAME_CONSENSUS, type FRAME_FORWARDED, type FrameType } from "@sealane/wire/messages";
 import type { Outputs } from "../../base/outputs.js";
 import type { PeerStanding } from "../../base/rights.js";
 import { type LogConfig, patienceOf } from "../state/config.js";
+import { FORMATS_WITH_HYBRID_CHANNELS, type Release, THIS_RELEASE } from "../state/formats.js";
 import { nodeCurves } from "../state/identity.js";
 import type { CurrentService } from "../state/known-services.js";
 
@@ -33,7 +34,7 @@ const STRANGERS_MAX = 4;
 const STRANGER = "";
 
 interface Peer {
-  readonly channel: Channel;
+  readonly channel: ChannelEnd;
   /** `STRANGER` for a peer that has no record. */
   address: string;
   /** Where the peer is now, while its record does not say so yet. */
@@ -46,6 +47,8 @@ interface Peer {
   leavesMs: number | undefined;
   /** The state that observers saw last. */
   shown: string;
+  /** Whether observers have heard that the peer needs an upgrade, since its last key exchange. */
+  isKnownOld?: boolean;
 }
 
 const NEW_PEER = { waitUntilMs: Number.POSITIVE_INFINITY, heardMs: Number.NEGATIVE_INFINITY, shown: "" } as const;
@@ -71,11 +74,13 @@ type PeerOutput = TransmitOutput | PeerAddressOutput;
 /** The channel now has keys, and has sealed a header that waited for them. */
 type Sealed = (to: NodeId, header: Uint8Array, trailer: Uint8Array) => void;
 
-/** Both may change while the node runs. */
+/** Each of these may change while the node runs. */
 export interface Identities {
   /** This node's certificate, DER. */
   readonly certificate: Uint8Array;
   readonly service: CurrentService;
+  /** The formats that the service uses. */
+  readonly formats: number;
 }
 
 export class Peers {
@@ -86,9 +91,17 @@ export class Peers {
   readonly #outputs: Outputs<PeerOutput>;
   readonly #onSealed: Sealed;
   readonly #identities: Identities;
+  /** A core that runs as an earlier release has none, and speaks only version 2. */
+  readonly #kem: MlKem | undefined;
 
-  constructor(config: LogConfig, identities: Identities, outputs: Outputs<PeerOutput>, onSealed: Sealed) {
-    const { id, keyPair } = config;
+  constructor(
+    config: LogConfig & { readonly release?: Release },
+    identities: Identities,
+    outputs: Outputs<PeerOutput>,
+    onSealed: Sealed,
+  ) {
+    const { id, keyPair, suite, release = THIS_RELEASE } = config;
+    this.#kem = release.formats >= FORMATS_WITH_HYBRID_CHANNELS ? suite.mlKem : undefined;
     this.#config = config;
     this.#identities = identities;
     this.#outputs = outputs;
@@ -206,7 +219,9 @@ export class Peers {
    * @returns false when there is no such peer, or too many messages wait for the channel's keys.
    */
   sendEncrypted(to: NodeId, frameType: FrameType, header: Uint8Array, plaintext: Uint8Array, nowMs: number): boolean {
-    const record = this.#peers.get(to)?.channel.sealEncrypted(header, plaintext, nowMs) ?? "refused";
+    const channel = this.#peers.get(to)?.channel;
+    if (channel !== undefined) this.#dropOldKeys(channel, nowMs);
+    const record = channel?.sealEncrypted(header, plaintext, nowMs) ?? "refused";
     if (record !== "refused" && record !== "queued") {
       this.#outputs.push({ type: "transmit", to, frameType, parts: [header, record] });
     }
@@ -253,6 +268,7 @@ export class Peers {
         continue;
       }
       channel.handleTick(nowMs);
+      this.#dropOldKeys(channel, nowMs);
       if (nowMs - (channel.lastActivityMs ?? nowMs) > idleMs) channel.close();
       this.#drain(id);
     }
@@ -272,10 +288,25 @@ export class Peers {
     }));
   }
 
-  #openChannel(peer: NodeId): Channel {
+  /**
+   * Until then, two upgraded nodes already speak version 3 with each other. So the switch disturbs
+   * only the channel to a node that nobody has waited for, such as a spare that is off.
+   */
+  get #requiresHybrid(): boolean {
+    return this.#kem !== undefined && this.#identities.formats >= FORMATS_WITH_HYBRID_CHANNELS;
+  }
+
+  #dropOldKeys(channel: ChannelEnd, nowMs: number): void {
+    if (channel.version === 3 || !channel.isOpen || !this.#requiresHybrid) return;
+    channel.close();
+    channel.initiate(nowMs);
+  }
+
+  #openChannel(peer: NodeId): ChannelEnd {
     const identities = this.#identities;
     const isRecorded = (): boolean => this.#peers.get(peer)?.address !== STRANGER;
-    return new Channel({
+    const requiresHybrid = (): boolean => this.#requiresHybrid;
+    const options: ChannelOptions = {
       suite: this.#config.suite,
       self: this.#self,
       peer,
@@ -290,9 +321,13 @@ export class Peers {
         },
         trusted: (node) => this.#peers.has(node),
         curves: nodeCurves(identities.service.keyPair.publicKey.curve),
+        get requirePostQuantum() {
+          return requiresHybrid();
+        },
       },
       cache: this.#cache,
-    });
+    };
+    return new ChannelEnd(options, { kem: this.#kem });
   }
 
   #drain(id: NodeId): void {
@@ -305,14 +340,15 @@ export class Peers {
           this.#transmit(id, output.frameType, output.parts);
           break;
         case "rejected":
-          this.#outputs.observe?.({ type: "rejected", peer: id, code: output.code });
+          this.#observeRejected(id, peer, output.code);
           break;
         case "exchange": {
           const direction = output.step.endsWith("sent") ? "sent" : "received";
-          this.#outputs.observe?.({ type: "exchange", peer: id, step: output.step, direction });
+          this.#outputs.observe?.({ ...output, peer: id, direction });
           break;
         }
         case "established": // observers see it as a change of state
+          peer.isKnownOld = false;
           break;
         default:
           output satisfies never;
@@ -329,6 +365,13 @@ export class Peers {
     } else {
       this.#outputs.push({ type: "transmit", to, frameType, parts });
     }
+  }
+
+  /** An old peer tries again and again, and the operator should read about it once. */
+  #observeRejected(id: NodeId, peer: Peer, code: string): void {
+    const isNews = code === "not-post-quantum" && peer.isKnownOld !== true;
+    peer.isKnownOld ||= isNews;
+    this.#outputs.observe?.({ type: "rejected", peer: id, code: isNews ? "release-before-0.5.0" : code });
   }
 
   #observeState(id: NodeId, peer: Peer): void {

@@ -28,7 +28,7 @@ export interface Release {
  * 3. The same, and keys of records, ids of users and roles may be Unicode text. Values may hold
  *    numbers with more digits than a double keeps. Entries have stamps.
  * 4. The same, and records may be appended. No primary changes or removes such a record.
- *    Statements may name the codecs of a map's keys.
+ *    Statements may name the codecs of a map's keys. Nodes refuse version 2 of the channel.
  */
 export const FORMATS_NEWEST = 4;
 /** The first formats in which the ledger records migrations. */
@@ -39,6 +39,8 @@ export const FORMATS_WITH_LEARNERS = 2;
 export const FORMATS_WITH_STAMPS = 3;
 /** The first formats with version 2 of statements. */
 export const FORMATS_WITH_KEY_CODECS = 4;
+/** The first formats whose nodes all know version 3 of the channel. */
+export const FORMATS_WITH_HYBRID_CHANNELS = 4;
 
 /** A release without a name, for cores that no package runs. */
 export const THIS_RELEASE: Release = { name: "this release", formats: FORMATS_NEWEST };

@@ -30,7 +30,7 @@ const RULES: Rules = {
   "snapshot-skipped": { name: keep, why: "outline" },
   asked: { id: keep, route: keep, path: "drop", traceparent: "trace", tracestate: "drop" },
   answered: { id: keep, status: keep },
-  exchange: { peer: keep, step: keep, direction: keep },
+  exchange: { peer: keep, step: keep, direction: keep, version: keep },
   header: {
     peer: keep,
     direction: keep,

@@ -54,7 +54,11 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
   const duties = [retirements, admissions(log, timing.heartbeatMs), replacements];
 
   const routes: Required<Feature>["routes"] = {
-    "GET /node/state": { type: "local", run: (_, nowMs) => state(nowMs) },
+    "GET /node/state": {
+      type: "local",
+      parameters: ["channelVersion"],
+      run: ({ query }, nowMs) => (query.channelVersion === undefined ? withVersion2(state(nowMs)) : state(nowMs)),
+    },
     "GET /node/network": { type: "local", run: (_, nowMs) => network(nowMs) },
     "POST /node/join": joinerEndpoint(parts, joiners),
     "PUT /node/addresses": {
@@ -169,4 +173,9 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
     joiners,
     state,
   };
+}
+
+/** Clients before 0.5.0 refuse a state in which a channel has a later version. */
+function withVersion2(state: NodeState): NodeState {
+  return { ...state, channels: state.channels.map((each) => (each.version === 3 ? { ...each, version: 2 } : each)) };
 }

@@ -9,7 +9,7 @@
  *
  * Nobody waits for a node that counts for no majority and has been silent for long, such as a dead
  * spare. If it returns with an earlier release, it stops at the entry with the new formats, and
- * says which release it needs.
+ * says which release it needs. A release before 0.5.0 gets no channel, and the others say so.
  */
 
 import type { Reader, Store } from "@sealane/kv";
