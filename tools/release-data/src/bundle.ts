@@ -13,10 +13,24 @@ const LIBRARY = {
   embedded: "embedded/dist/index.js",
 };
 
+/** What a program needs for a channel. It is kept from release 0.4.0 on. */
+const CHANNEL = { channel: "channel/dist/index.js", tcp: "channel/dist/tcp.js", native: "crypto/dist/native.js" };
+
 /** Writes `command.mjs`, `library.mjs` and the viewer of auditors' files to a folder. */
-export async function bundle(checkout: string, folder: string): Promise<void> {
+export function bundle(checkout: string, folder: string): Promise<void> {
+  return bundleWith(checkout, folder, LIBRARY, { command: join(checkout, "apps/cli/dist/main.js") });
+}
+
+/** Writes a `library.mjs` with the channel to a folder. */
+export function bundleChannel(checkout: string, folder: string): Promise<void> {
+  return bundleWith(checkout, folder, CHANNEL, {});
+}
+
+type Files = Readonly<Record<string, string>>;
+
+async function bundleWith(checkout: string, folder: string, parts: Files, programs: Files): Promise<void> {
   const library = join(checkout, "library.js");
-  const libraryCode = Object.entries(LIBRARY)
+  const libraryCode = Object.entries(parts)
     .map(([name, file]) => ({ name, file: join(checkout, "packages", file) }))
     .filter(({ file }) => existsSync(file))
     .map(({ name, file }) => `export * as ${name} from ${JSON.stringify(file)};`)
@@ -27,7 +41,7 @@ export async function bundle(checkout: string, folder: string): Promise<void> {
     resolveId: (id) => (id === library ? id : undefined),
     load: (id) => (id === library ? libraryCode : undefined),
   };
-  for (const [name, input] of Object.entries({ command: join(checkout, "apps/cli/dist/main.js"), library })) {
+  for (const [name, input] of Object.entries({ ...programs, library })) {
     await build({
       root: checkout,
       configFile: false,

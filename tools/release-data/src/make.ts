@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { pack } from "./archive.js";
-import { bundle } from "./bundle.js";
+import { bundle, bundleChannel } from "./bundle.js";
 import { makeAuditLog } from "./make-audit-log.js";
 import { makeEmbedded } from "./make-embedded.js";
 import { makeEvidence } from "./make-evidence.js";
@@ -22,10 +22,12 @@ const commit = git("rev-parse", "HEAD");
 
 const work = await mkdtemp(join(tmpdir(), "sealane-release-"));
 const programsDir = join(work, "programs");
+const channelDir = join(work, "channel");
 const dataDir = join(work, "data");
 try {
   for (const dir of [programsDir, dataDir]) await mkdir(dir);
   await bundle(resolve(checkout), programsDir);
+  await bundleChannel(resolve(checkout), channelDir);
   const programs = await loadPrograms(release, programsDir);
   // With relative paths, nothing that the release writes or prints names this machine's folders.
   process.chdir(dataDir);
@@ -39,6 +41,7 @@ try {
   const target = fileURLToPath(new URL(`../${release}`, import.meta.url));
   await mkdir(target); // fails for a release that is there, because its files must never change
   await pack(programsDir, join(target, "programs.json.br"));
+  await pack(channelDir, join(target, "channel.json.br"));
   await pack(dataDir, join(target, "data.json.br"));
   await writeFile(join(target, "commit.txt"), `${commit}\n`);
 } finally {

@@ -53,6 +53,13 @@ export async function libraryOf(release: string): Promise<string> {
   return pathToFileURL(join(dir, "library.mjs")).href;
 }
 
+/** The modules `channel`, `tcp` and `native` of a release. */
+export async function channelOf(release: string) {
+  const dir = await temporaryDir();
+  await unpack(join(PACKAGE, release, "channel.json.br"), dir);
+  return import(pathToFileURL(join(dir, "library.mjs")).href);
+}
+
 export async function programsOf(release: string): Promise<Programs> {
   const dir = await temporaryDir();
   await unpack(join(PACKAGE, release, "programs.json.br"), dir);

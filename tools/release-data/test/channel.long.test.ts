@@ -1,0 +1,91 @@
+/** The channel of release 0.4.0, which knows no version 3, talks to today's. */
+import { Channel } from "@sealane/channel";
+import * as today from "@sealane/channel/tcp";
+import { createServiceIdentity, endorse, spkiHash } from "@sealane/crypto";
+import { nativeSuite } from "@sealane/crypto/native";
+import { concatBytes, fromUtf8, utf8 } from "@sealane/wire";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { until } from "../src/programs.js";
+import { channelOf } from "./support.js";
+
+const { server, client } = today.createCredentials("server", "client");
+const REKEYS = 3;
+
+describe.each(["listens", "dials"])("a program of 0.4.0 that %s", (role) => {
+  async function meet(options: object) {
+    const { tcp } = await channelOf("0.4.0");
+    const events = { old: [], today: [] };
+    const ends = [
+      { ...tcp, own: { onEvent: (event) => events.old.push(event) } },
+      { ...today, own: { ...options, onEvent: (event) => events.today.push(event) } },
+    ];
+    const [listening, dialling] = role === "listens" ? ends : ends.toReversed();
+    const accepted = [];
+    const common = { rekeyAfterMs: 50, timeoutMs: 600_000, connectTimeoutMs: 600_000 };
+    const listener = await listening.listen(
+      { ...common, ...listening.own, port: 0, credentials: server },
+      async (connection) => {
+        accepted.push(connection);
+        for await (const { data } of connection) await connection.send(data);
+      },
+    );
+    onTestFinished(() => listener.close());
+    const { port } = listener;
+    const connect = () => dialling.connect({ ...common, ...dialling.own, port, credentials: client, peer: "server" });
+    return { events, accepted, connect };
+  }
+
+  test("gets its messages through changes of keys, and today's program says once what it lacks", async () => {
+    const { events, connect } = await meet({});
+    const connection = await connect();
+    for (let number = 0; events.today.length <= REKEYS; number++) {
+      await connection.send(`message ${number}`);
+      expect((await connection.receive()).text).toBe(`message ${number}`);
+    }
+    await connection.close();
+    const [first, ...later] = events.today;
+    expect(first).toMatchObject({ type: "not-post-quantum", peer: { name: role === "listens" ? "server" : "client" } });
+    expect(new Set([...later, ...events.old].map(({ type }) => type))).toEqual(new Set(["rekeyed"]));
+  });
+
+  test("is refused with `requirePostQuantum`, and both programs say why", async () => {
+    const { events, accepted, connect } = await meet({ requirePostQuantum: true });
+    const error = await connect().catch((reason) => reason);
+    const atListener = role === "listens" ? events.old : events.today;
+    await until(() => atListener.length > 0);
+    const [ofOld, ofToday] = role === "listens" ? [atListener[0].error, error] : [error, atListener[0].error];
+    expect(ofOld).toMatchObject({ code: "incompatible", message: expect.stringContaining("Update the older one") });
+    expect(ofToday).toMatchObject({ code: "incompatible", message: expect.stringContaining("`requirePostQuantum`") });
+    expect([atListener[0].type, accepted]).toEqual(["turned-away", []]);
+  });
+});
+
+test.each([0, 1])("a `Channel` of 0.4.0 and today's talk without TCP, if end %i begins", async (first) => {
+  const old = await channelOf("0.4.0");
+  const times = { notBefore: new Date("2020-01-01"), notAfter: new Date("2120-01-01") };
+  const service = createServiceIdentity(nativeSuite, { name: "s", ...times });
+  const suites = [old.native.nativeSuite, nativeSuite];
+  const selves = suites.map((suite) => {
+    const keyPair = suite.generateKeyPair("P-384");
+    const certificate = endorse(nativeSuite, service, { publicKey: keyPair.publicKey, name: "n", hosts: [], ...times });
+    return { id: spkiHash(suite, keyPair.publicKey.spki), keyPair, certificate };
+  });
+  const trust = { serviceCertificate: service.certificate, trusted: () => true };
+  const ends = [old.channel.Channel, Channel].map(
+    (Class, at) => new Class({ suite: suites[at], self: selves[at], peer: selves[1 - at].id, trust }),
+  );
+  const told = [[], []];
+  ends[first].initiate(0);
+  for (let turn = 0, at = first; turn < 5; turn++, at = 1 - at) {
+    for (let output = ends[at].pollOutput(); output.type !== "wait"; output = ends[at].pollOutput()) {
+      if (output.type === "transmit") ends[1 - at].handleFrame(concatBytes(...output.parts), 0);
+      else if (output.type !== "exchange") told[at].push(output);
+    }
+  }
+  const established = { type: "established", rekeyed: false };
+  expect(told).toEqual([[established], [{ ...established, version: 2 }]]);
+  for (const at of [0, 1]) {
+    const record = ends[at].sealEncrypted(new Uint8Array(0), utf8("hello"), 0);
+    expect(fromUtf8(ends[1 - at].open(2, 0, record, 0).plaintext)).toBe("hello");
+  }
+});
