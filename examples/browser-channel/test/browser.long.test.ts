@@ -49,6 +49,8 @@ describe.each([
       await region.locator(`[data-step="${step}"][data-state="received"]`).waitFor();
     }
 
+    await region.getByText("Version 3: P-384 and ML-KEM-1024").nth(1).waitFor();
+
     for (const [from, to, other] of [[0, second, first] as const, [1, first, second] as const]) {
       const text = `From ${other}, sealed in a browser`;
       await region.getByLabel("Message", { exact: true }).fill(text);

@@ -2,6 +2,13 @@
 import type { NodeEvent } from "@sealane/node";
 import type { ObservedEvent } from "./node-messages.js";
 
+/** What each message of version 3 brings for the two halves of the keys. */
+const HALVES: Readonly<Record<string, string>> = {
+  init: "P-384 share",
+  response: "P-384 share, ML-KEM-1024 key",
+  final: "ML-KEM-1024 ciphertext",
+};
+
 const JOIN_ROUTE = "POST /node/join";
 const OK = 200;
 
@@ -28,6 +35,7 @@ export class Observation {
           peer: event.peer,
           direction: event.direction,
           what: withoutDirection(event.step),
+          detail: (event.version === 3 && HALVES[withoutDirection(event.step)]) || "",
         };
       case "header":
         if (this.#isHeartbeat(event)) return undefined;

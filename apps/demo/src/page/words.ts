@@ -31,28 +31,33 @@ export function stepWords(kind: StepKind | "keys", { from, to }: Pick<StepView, 
       ],
     },
     init: {
-      title: "init: who I am, and half of a new key",
+      title: "init: who I am, and my share of the curve",
       explanation: [
         `${sender} signed this message with its node key. The certificate in it is the one that the service endorsed.`,
         `${receiver} checks the certificate, then that the key in it belongs to ${sender}, and then the signature. If one check fails, nothing changes.`,
+        "The init also offers a post-quantum exchange. It is signed, so nobody on the path can take that offer out.",
       ],
     },
     response: {
-      title: "response: who I am, and the other half",
+      title: "response: who I am, my share, and an ML-KEM key",
       explanation: [
         `${sender} shows its own certificate. So both sides check each other, not only the client the server.`,
         "Its signature also covers the whole init. Nobody can mix parts of two exchanges.",
       ],
     },
     final: {
-      title: "final: I signed all that we said",
-      explanation: [`With this signature, ${receiver} knows that it talks to ${sender} now, and not to a recording.`],
+      title: "final: a secret for your ML-KEM key, and I signed it all",
+      explanation: [
+        `${sender} has made a secret with the ML-KEM key. Only ${receiver} can get it out of the ciphertext.`,
+        `With this signature, ${receiver} knows that it talks to ${sender} now, and not to a recording.`,
+      ],
     },
     keys: {
-      title: "Both compute the same keys",
+      title: "Both compute the same keys, from two halves",
       explanation: [
-        "Each node puts its own secret half together with the half that it received. The keys never travel.",
-        "There is one key for each direction. Both nodes then wipe their halves, so nobody can compute the keys later.",
+        "One half is the secret of the two shares on the curve P-384. The other is the secret of ML-KEM-1024, which no known quantum algorithm breaks. The keys stay secret as long as one half holds.",
+        "There is one key for each direction, and the keys never travel. Both nodes then wipe the halves, so nobody can compute the keys later.",
+        "These keys encrypt forwarded requests. Entries have a key of their own, which is wrapped with RSA, so they are not safe from a quantum computer.",
       ],
     },
     confirm: {

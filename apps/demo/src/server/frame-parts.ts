@@ -128,10 +128,13 @@ class Parts {
   }
 }
 
+/** How the nonce of an init begins if it offers version 3 (docs/spec/channel.md §2). */
+const OFFER = "7365616c616e6503";
+
 function takeHandshake(parts: Parts, message: HandshakeMessage, nameOf: (id: string) => string): void {
   const take = (bytes: Uint8Array, name: string, value: string): void =>
     parts.take(bytes.length, "authenticated", name, value);
-  parts.take(16, "authenticated", "Kind", `${message.kind}, version 2`);
+  parts.take(16, "authenticated", "Kind", `${message.kind}, version ${parts.peek(16)[8]}`);
   if (message.kind === "init") {
     parts.take(64, "authenticated", "Who", `${nameOf(message.initiator)} to ${nameOf(message.responder)}`);
   } else take(message.handshakeId, "Exchange", "a hash of the init, so it answers no other one");
@@ -139,9 +142,16 @@ function takeHandshake(parts: Parts, message: HandshakeMessage, nameOf: (id: str
     takeTrailer(parts);
     return;
   }
-  if (message.kind !== "final") {
-    take(message.nonce, "Nonce", "random, used once");
-    take(message.share, "Key share", "one half of a Diffie-Hellman exchange, made for this exchange alone");
+  if (message.kind === "final") {
+    const sealed = "the post-quantum half: a secret that only the owner of that ML-KEM key can open";
+    if (message.kemCiphertext) take(message.kemCiphertext, "ML-KEM ciphertext", sealed);
+  } else {
+    const isOffer = message.kind === "init" && hex(message.nonce).startsWith(OFFER);
+    take(message.nonce, "Nonce", isOffer ? "a mark that offers version 3, then random bytes" : "random, used once");
+    take(message.share, "Key share", "the classical half: Diffie-Hellman on P-384, made for this exchange alone");
+    if (message.kind === "response" && message.kemKey) {
+      take(message.kemKey, "ML-KEM key", "the post-quantum half: a key of ML-KEM-1024, made for this exchange alone");
+    }
     parts.take(
       4 + message.certificate.length,
       "authenticated",

@@ -23,6 +23,7 @@ export class EndCard {
     Left: element("dd", { title: "Records until new keys are made" }, "0"),
     Exchanges: element("dd", {}, "0"),
   };
+  readonly #halves = element("p", { class: "muted halves" }, "No keys yet");
   readonly #refusal = element("p", { class: "muted refusal" });
   #keySinceMs: number | undefined;
 
@@ -36,6 +37,7 @@ export class EndCard {
       element("header", {}, element("h3", {}, name), this.#state),
       element("p", { class: "muted" }, runs),
       element("p", {}, "id ", this.#id),
+      this.#halves,
       element("dl", {}, ...figures),
       this.#refusal,
     );
@@ -47,9 +49,10 @@ export class EndCard {
     this.#id.title = id;
   }
 
-  show({ state, keyAgeMs, sent, received, recordsLeft, exchanges }: ChannelState): void {
+  show({ state, open, version, keyAgeMs, sent, received, recordsLeft, exchanges }: ChannelState): void {
     this.#state.textContent = state;
     this.#state.dataset.state = state;
+    if (open) this.#halves.textContent = `Version ${version}: P-384${version === 3 ? " and ML-KEM-1024" : ""}`;
     this.#keySinceMs = keyAgeMs === null ? undefined : performance.now() - keyAgeMs;
     this.#figures.Sent.textContent = String(sent);
     this.#figures.Received.textContent = String(received);
