@@ -1,6 +1,6 @@
 /**
- * Measures handshakes: the cost of the first one and of a reconnect, and how long a handshake
- * blocks the event loop.
+ * Measures handshakes: the cost of the first one and of a reconnect between two nodes, that of two
+ * programs, and how long a handshake blocks the event loop.
  */
 import type { Identity } from "../contestants/identity.js";
 import type { ContestantName } from "../contestants/index.js";
@@ -9,8 +9,14 @@ import { Rounds } from "../measure/rounds.js";
 import { ShakerPair } from "./pair.js";
 import { measuresOf } from "./streams.js";
 
-const SHAKERS = ["sealane", "sealane, known certificate", "TLS"] as const satisfies readonly ContestantName[];
+const SHAKERS = [
+  "sealane",
+  "sealane, known certificate",
+  "sealane, two programs",
+  "TLS",
+] as const satisfies readonly ContestantName[];
 type Shaker = (typeof SHAKERS)[number];
+const COLD = ["sealane, two programs", "TLS"] as const satisfies readonly Shaker[];
 
 export interface HandshakeEffort {
   readonly rounds: number;
@@ -31,18 +37,45 @@ export async function benchHandshakes(identities: readonly Identity[], effort: H
     for (const name of SHAKERS) pairs.set(name, await ShakerPair.open(name, identities.slice(0, 2)));
     const cost = await Rounds.run(SHAKERS, effort.rounds, (name) => pairOf(name).shake(effort.count));
     const stall = await Rounds.run(SHAKERS, effort.watched, (name) => pairOf(name).longestTurn());
+    const clock = await Rounds.run(SHAKERS, effort.rounds, (name) => timeOf(pairOf(name), effort.count));
+    const cold = await Rounds.run(COLD, effort.rounds, (name) => firstShake(name, identities));
     const [what, whatStall] = ["handshake, both sides", "longest turn in a handshake, worse side"];
     return {
       title: "Handshakes",
-      measures: [...measuresOf(what, "CPU ms", cost), ...measuresOf(whatStall, "ms", stall)],
+      measures: [
+        ...measuresOf(what, "CPU ms", cost),
+        ...measuresOf("handshake, on the clock", "ms", clock),
+        ...measuresOf("handshake of new processes, both sides", "CPU ms", cold),
+        ...measuresOf(whatStall, "ms", stall),
+      ],
       verdicts: [
         verdict("first handshake", "TLS", cost.ratio("sealane", "TLS")),
+        verdict("first handshake, on the clock", "TLS", clock.ratio("sealane", "TLS")),
         verdict("reconnect", "TLS", cost.ratio("sealane, known certificate", "TLS")),
+        verdict("two programs meet and close", "TLS", cost.ratio("sealane, two programs", "TLS")),
+        verdict("the same in new processes", "TLS", cold.ratio("sealane, two programs", "TLS")),
         { what: `${whatStall}, in ms`, contestant: "sealane", result: stall.spread("sealane") },
       ],
       remarks: [],
     };
   } finally {
     for (const pair of pairs.values()) await pair.close();
+  }
+}
+
+/** @returns ms for each handshake. */
+async function timeOf(pair: ShakerPair, count: number): Promise<number> {
+  const startMs = performance.now();
+  await pair.shake(count);
+  return (performance.now() - startMs) / count;
+}
+
+/** @returns CPU ms for a handshake whose code runs for the first time. */
+async function firstShake(name: Shaker, identities: readonly Identity[]): Promise<number> {
+  const pair = await ShakerPair.open(name, identities);
+  try {
+    return await pair.shake(1);
+  } finally {
+    await pair.close();
   }
 }

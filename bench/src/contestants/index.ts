@@ -2,7 +2,7 @@
 import type { Contestant } from "./contestant.js";
 import { tlsBest, tlsSimple } from "./mutual-tls.js";
 import { rawTcp } from "./raw-tcp.js";
-import { sealane, sealaneEncrypted, sealaneKept, sealaneReconnect, sealaneUpload } from "./sealane.js";
+import { sealane, sealaneEncrypted, sealaneKept, sealanePrograms, sealaneReconnect, sealaneUpload } from "./sealane.js";
 
 export const CONTESTANTS = {
   sealane,
@@ -10,6 +10,7 @@ export const CONTESTANTS = {
   "not released": sealaneKept,
   encrypted: sealaneEncrypted,
   "sealane, known certificate": sealaneReconnect,
+  "sealane, two programs": sealanePrograms,
   TCP: rawTcp,
   TLS: tlsBest,
   "TLS, simple": tlsSimple,

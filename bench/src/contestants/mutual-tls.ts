@@ -1,7 +1,7 @@
 /**
- * TLS 1.3 with certificates on both sides. It uses P-384 and AES-256-GCM, as our channel does. The
- * best form writes one batch at a time. The simple form, which most programs have, writes every
- * item by itself.
+ * TLS 1.3 with certificates on both sides. It uses P-384 and AES-256-GCM, as our channel does, and
+ * ML-KEM-1024 if Node.js has that. The best form writes one batch at a time. The simple form, which
+ * most programs have, writes every item by itself.
  */
 import {
   createSecureContext,
@@ -10,6 +10,7 @@ import {
   type SecureContextOptions,
   type TLSSocket,
 } from "node:tls";
+import { nativeSuite } from "@sealane/crypto/native";
 import {
   type Contestant,
   CREDIT,
@@ -142,7 +143,7 @@ function contextOptions({ certificate, privateKey, serviceCertificate }: Identit
     minVersion: "TLSv1.3",
     ciphers: "TLS_AES_256_GCM_SHA384",
     sigalgs: "ecdsa_secp384r1_sha384",
-    ecdhCurve: "P-384",
+    ecdhCurve: nativeSuite.mlKem === undefined ? "P-384" : "SecP384r1MLKEM1024",
   };
 }
 

@@ -4,7 +4,7 @@
  * byte of it.
  */
 import { type Connection, type ConnectionOptions, connect, listen } from "@sealane/channel/tcp";
-import { type Contestant, CREDIT, type Endpoint, type Handlers, HOST, type Link } from "./contestant.js";
+import { type Contestant, CREDIT, type Endpoint, type Handlers, HOST, type Link, type Shaker } from "./contestant.js";
 import type { Identity } from "./identity.js";
 import { Coalescer, ItemReader } from "./items.js";
 import { shakers } from "./sealane-handshakes.js";
@@ -21,6 +21,8 @@ export const sealaneKept: Contestant = contestant({ batch: "kept", listener: "so
 export const sealaneEncrypted: Contestant = contestant({ batch: "encrypted", listener: "source" });
 export const sealaneUpload: Contestant = contestant({ batch: "released", listener: "sink" });
 export const sealaneReconnect: Contestant = { ...sealane, openShaker: shakers(true) };
+
+export const sealanePrograms: Contestant = { ...sealane, openShaker: openProgram };
 
 function contestant(form: Form): Contestant {
   return {
@@ -49,6 +51,17 @@ function openDialler(self: Identity, form: Form): Endpoint {
       return connections.map((connection, peer) => linkOf(connection, form, handlers(peer)));
     },
     close: async () => void (await Promise.all(connections.map((connection) => connection.close()))),
+  };
+}
+
+/** Two programs that meet for the first time. Each call of `connect` reads its credentials too. */
+async function openProgram(self: Identity, role: "source" | "sink"): Promise<Shaker> {
+  const options = { ...optionsOf(self), requirePostQuantum: true };
+  const listener = role === "source" ? await listen({ ...options, port: 0 }, () => undefined) : undefined;
+  return {
+    port: listener?.port ?? 0,
+    shake: async ({ id, port }) => (await connect({ ...options, port, peer: id })).close(),
+    close: async () => listener?.close(),
   };
 }
 
