@@ -2,13 +2,14 @@
  * Checks the laws of docs/spec/channel.md §7 for one step of a run. A law holds for a session if
  * its peer is honest, and the peer's node key had not leaked when the session committed. The
  * session's own key may have leaked before (key-compromise impersonation), and any key may leak
- * later (forward secrecy).
+ * later (forward secrecy). One half of the secret may be broken later too.
  */
 import { fieldOf, makeCommand } from "./messages.js";
 import type { Law } from "./protocol.js";
-import type { State, World } from "./search.js";
+import type { State } from "./search.js";
 import type { Progress, Session } from "./session.js";
 import type { Term } from "./term.js";
+import type { World } from "./world.js";
 
 export interface Breach {
   readonly law: Law;
@@ -16,31 +17,50 @@ export interface Breach {
 }
 
 /**
- * Returns the first broken law in `state`, which session `moved` has led to. If `moved` is
- * undefined, a key has leaked.
+ * Returns the broken laws in `state`, which session `moved` has led to. If `moved` is undefined, an
+ * event such as a leak has led to it.
  * @param before - The state before that step. Agreement asks what others had done by then.
  */
-export function findBreach(world: World, before: State, state: State, moved: number | undefined): Breach | undefined {
+export function findBreaches(world: World, before: State, state: State, moved: number | undefined): readonly Breach[] {
   const moving = moved === undefined ? undefined : world.sessions[moved];
-  const breach = keyBreach(world, state) ?? originBreach(world, state);
-  if (breach !== undefined || moved === undefined || moving === undefined || state.claimed[moved] !== true) {
-    return breach ?? secrecyBreach(world, state, moved);
-  }
-  return agreementBreach(world, before, state, moved, moving) ?? secrecyBreach(world, state, moved);
+  const isClaimed = moved !== undefined && moving !== undefined && state.claimed[moved] === true;
+  return [
+    ...versionBreaches(world, state),
+    keyBreach(world, state),
+    originBreach(world, state),
+    isClaimed ? agreementBreach(world, before, state, moved, moving) : undefined,
+    secrecyBreach(world, state, moved),
+  ].filter((breach) => breach !== undefined);
+}
+
+/**
+ * A session must not have keys of version 2 if both nodes knew version 3 when it started. A strict
+ * session must never have them, even with the corrupted node or after a leak.
+ */
+function versionBreaches({ sessions }: World, { progress, claimed, bothNew }: State): readonly Breach[] {
+  return sessions.flatMap(({ label, release }, index): readonly Breach[] => {
+    const own = progress[index];
+    if (own?.keys === undefined || own.response?.version !== 2) return [];
+    const story = `${label} has keys of version 2`;
+    if (release === "strict") return [{ law: "required version", story }];
+    return claimed[index] === true && bothNew[index] === true ? [{ law: "no downgrade", story }] : [];
+  });
 }
 
 /** The attacker must not know the key of either direction, even after all node keys have leaked. */
 function secrecyBreach(
   world: World,
-  { progress, claimed, knowledge, ownLeaked }: State,
+  { progress, claimed, knowledge, ownLeaked, broken }: State,
   moved: number | undefined,
 ): Breach | undefined {
   for (const [index, session] of world.sessions.entries()) {
     const keys = progress[index]?.keys;
     if (claimed[index] !== true || keys === undefined) continue;
     if (!knowledge.has(keys.initiator) && !knowledge.has(keys.responder)) continue;
-    const law = ownLeaked[index] === true ? "key-compromise impersonation" : "secrecy";
-    return { law: moved === undefined ? "forward secrecy" : law, story: `the attacker has keys of ${session.label}` };
+    const story = `the attacker has keys of ${session.label}`;
+    if (broken.size > 0) return { law: "secrecy after a break", story };
+    if (moved === undefined) return { law: "forward secrecy", story };
+    return { law: ownLeaked[index] === true ? "key-compromise impersonation" : "secrecy", story };
   }
   return undefined;
 }
@@ -91,13 +111,13 @@ function keyBreach(world: World, { progress }: State): Breach | undefined {
 }
 
 /**
- * Checks that both ends agree on ids, roles, shares, nonces and version, and that one session of
- * the peer belongs to only one session here.
+ * Checks that both ends agree on ids, roles, shares, nonces, offer, version and ML-KEM key, and
+ * that one session of the peer belongs to only one session here.
  *
- * They also agree on the keys, except when the initiator commits. An attacker can replace the
- * signature of the response by its twin, which changes the transcript hash. Then the responder
- * refuses the final, and no record ever proves the initiator's keys. For the attacker that is the
- * same as losing the final.
+ * They also agree on the ciphertext and the keys, except when the initiator commits. An attacker
+ * can replace the signature of the response by its twin, which changes the transcript hash. Then
+ * the responder refuses the final, and no record ever proves the initiator's keys. For the attacker
+ * that is the same as losing the final.
  */
 function agreementBreach(
   world: World,
@@ -115,7 +135,7 @@ function agreementBreach(
   const partners = world.sessions.flatMap((other, index) => {
     const progress = before.progress[index];
     if (progress === undefined || !areEnds(session, other) || !enough.includes(progress.at)) return [];
-    return agree(agreedBy(own, !isFirstWord), agreedBy(progress, true)) ? [index] : [];
+    return agree(agreedBy(own, !isFirstWord), agreedBy(progress, !isFirstWord)) ? [index] : [];
   });
   const broken = (story: string): Breach => {
     const isKci = state.ownLeaked[moved] === true;
@@ -142,15 +162,19 @@ function haveSameEnds(one: Session, other: Session): boolean {
   return (one.self === other.self && one.peer === other.peer) || (one.self === other.peer && one.peer === other.self);
 }
 
-/** What two ends must agree on besides their roles. The version is a constant in every message. */
-function agreedBy(progress: Progress | undefined, withKeys: boolean): readonly Term[] | undefined {
-  const { init, response, keys } = progress ?? {};
-  if (init === undefined || response === undefined || keys === undefined) return undefined;
-  const shown = [init, response].flatMap((message) => [fieldOf(message, "nonce"), fieldOf(message, "share")]);
-  const ids = [fieldOf(init, "initiator"), fieldOf(init, "responder")];
-  return [...ids, ...shown, ...(withKeys ? [keys.initiator, keys.responder] : [])];
+type Agreed = readonly (Term | undefined)[];
+
+/** Returns what two ends must agree on besides their roles. */
+function agreedBy(progress: Progress | undefined, withKeys: boolean): Agreed | undefined {
+  const { init, response, final, keys } = progress ?? {};
+  if (init === undefined || response === undefined) return undefined;
+  return [
+    ...(["initiator", "responder", "mark", "nonce", "share"] as const).map((field) => fieldOf(init, field)),
+    ...(["version", "nonce", "share", "kemKey"] as const).map((field) => response.values.get(field)),
+    ...(withKeys ? [final?.values.get("kemCiphertext"), keys?.initiator, keys?.responder] : []),
+  ];
 }
 
-function agree(one: readonly Term[] | undefined, other: readonly Term[] | undefined): boolean {
+function agree(one: Agreed | undefined, other: Agreed | undefined): boolean {
   return one !== undefined && other !== undefined && one.every((term, index) => term === other[index]);
 }

@@ -1,9 +1,9 @@
 /**
  * What the attacker knows: everything that was ever sent, what known keys open in it, and what can
  * be made from that. Cryptography is perfect here. Nobody inverts a hash, forges a signature or
- * guesses a key.
+ * guesses a key. When a scenario breaks a primitive, the attacker is given its secrets.
  */
-import { type Term, three, twinOf } from "./term.js";
+import { type Constructor, type Term, three, twinOf } from "./term.js";
 
 export class Knowledge {
   /** Invariant: everything that can be taken out of these terms is in the set too. */
@@ -12,16 +12,27 @@ export class Knowledge {
   readonly #points: readonly Term[];
   /** A record. It opens when its key becomes known. */
   readonly #sealed: readonly Term[];
+  /** A ciphertext of ML-KEM opens when its private key becomes known. */
+  readonly #ciphertexts: readonly Term[];
   readonly #derivable = new Map<Term, boolean>();
 
-  private constructor(known: ReadonlySet<Term>) {
+  /** Adds `terms` to what `before` knows. It opens no record and no ciphertext. */
+  private constructor(before: Knowledge | undefined, terms: readonly Term[]) {
+    const known = new Set(before === undefined ? [] : before.#known);
+    const added: Term[] = [];
+    for (const term of terms) analyse(term, known, added);
+    const extended = (old: readonly Term[], kind: Constructor): readonly Term[] => [
+      ...old,
+      ...added.filter(({ made }) => made === kind),
+    ];
     this.#known = known;
-    this.#points = [...known].filter(({ made }) => made === "exp");
-    this.#sealed = [...known].filter(({ made }) => made === "aead");
+    this.#points = extended(before === undefined ? [] : before.#points, "exp");
+    this.#sealed = extended(before === undefined ? [] : before.#sealed, "aead");
+    this.#ciphertexts = extended(before === undefined ? [] : before.#ciphertexts, "kemCiphertext");
   }
 
   static of(terms: readonly Term[]): Knowledge {
-    return new Knowledge(new Set()).with(terms);
+    return new Knowledge(undefined, []).with(terms);
   }
 
   /** Every record that was sent, or that can be taken out of something that was. */
@@ -29,28 +40,25 @@ export class Knowledge {
     return this.#sealed;
   }
 
+  /** Returns every ciphertext that was sent for this ML-KEM key. */
+  ciphertextsFor(kemKey: Term): readonly Term[] {
+    return this.#ciphertexts.filter(({ parts }) => parts[0] === kemKey);
+  }
+
   /** Returns this knowledge with more terms. */
   with(terms: readonly Term[]): Knowledge {
     if (terms.every((term) => this.#known.has(term))) return this;
-    let known = new Set(this.#known);
-    for (const term of terms) analyse(term, known);
+    const knowledge = new Knowledge(this, terms);
     // A new key may open older records, and these may hold more keys.
-    for (;;) {
-      const knowledge = new Knowledge(known);
-      const opened = knowledge.#sealed.flatMap((record) => {
-        const [key, , , plaintext] = record.parts;
-        const opens = key !== undefined && plaintext !== undefined && !known.has(plaintext) && knowledge.has(key);
-        return opens ? [plaintext] : [];
-      });
-      if (opened.length === 0) return knowledge;
-      known = new Set(known);
-      for (const plaintext of opened) analyse(plaintext, known);
-    }
+    return knowledge.with([
+      ...knowledge.#sealed.flatMap(({ parts: [key, , , plaintext] }) => knowledge.#opens(key, plaintext)),
+      ...knowledge.#ciphertexts.flatMap(({ parts: [kemKey, seed] }) => knowledge.#opens(kemKey?.parts[0], seed)),
+    ]);
   }
 
   /** Whether someone has sent this signature or its twin. Then the attacker needs no key for it. */
   hasSeen(signature: Term): boolean {
-    return this.#known.has(signature) || (signature.made === "sign" && this.#known.has(twinOf(signature)));
+    return this.#known.has(signature);
   }
 
   /** Whether the attacker can make this term. */
@@ -63,13 +71,18 @@ export class Knowledge {
     return result;
   }
 
+  /** Returns the content if it is new and the attacker has its key. */
+  #opens(key: Term | undefined, content: Term | undefined): readonly Term[] {
+    return key !== undefined && content !== undefined && !this.#known.has(content) && this.has(key) ? [content] : [];
+  }
+
   #canMake(term: Term): boolean {
     switch (term.made) {
       case "name":
         return false;
       case "sign": {
         const [privateKey, message] = three(term);
-        return (this.has(privateKey) && this.has(message)) || this.#known.has(twinOf(term));
+        return this.has(privateKey) && this.has(message);
       }
       case "exp":
         return this.#canReach(term);
@@ -89,10 +102,12 @@ export class Knowledge {
 }
 
 /** Adds a term, and everything that anybody can take out of it without a key. */
-function analyse(term: Term, known: Set<Term>): void {
+function analyse(term: Term, known: Set<Term>, added: Term[]): void {
   if (known.has(term)) return;
   known.add(term);
-  if (term.made === "tuple" || term.made === "set") for (const part of term.parts) analyse(part, known);
+  added.push(term);
+  if (term.made === "sign") known.add(twinOf(term));
+  if (term.made === "tuple" || term.made === "set") for (const part of term.parts) analyse(part, known, added);
 }
 
 /** Removes `some` from `all` once. Returns `undefined` if `all` does not contain it. */

@@ -2,7 +2,7 @@
  * Makes the messages, signatures and keys of a protocol as terms. These are the formulas of
  * docs/spec/channel.md §1, §2, §4 and §5.
  */
-import type { Field, MessageKind, Protocol, Role } from "./protocol.js";
+import type { Field, MessageKind, Protocol, Role, Version } from "./protocol.js";
 import {
   aead,
   EMPTY,
@@ -11,6 +11,7 @@ import {
   extract,
   first8,
   hash,
+  kemSecretOf,
   name,
   raise,
   set,
@@ -32,10 +33,13 @@ export interface Node {
 
 export interface Message {
   readonly kind: MessageKind;
+  readonly version: Version;
   readonly values: ReadonlyMap<Field, Term>;
   /** The whole message. */
   readonly term: Term;
 }
+
+export type Values = { readonly [field in Field]?: Term | undefined };
 
 /** Both keys of an exchange, named after the role that sends with them. */
 export interface ExchangeKeys {
@@ -50,15 +54,17 @@ export const KINDS: Readonly<Record<MessageKind, Term>> = {
   final: name("kind 18"),
   confirm: name("kind 19"),
 };
-export const VERSION = name("version 2");
-/** What is signed in front of the transcript hash. */
-export const LABELS: Readonly<Record<Role, Term>> = {
-  init: name("sealane/channel/2/init\0"),
-  response: name("sealane/channel/2/response\0"),
-  final: name("sealane/channel/2/final\0"),
-};
-/** The label of a key, in front of its direction. */
-export const KEY_LABEL = name("sealane/channel/2/key");
+export const VERSIONS: Readonly<Record<Version, Term>> = { 2: name("version 2"), 3: name("version 3") };
+/** The start of an init's nonce: the offer of version 3, or any other 8 bytes. */
+export const MARK = name("sealane\x03");
+export const NO_MARK = name("no mark");
+/** What is signed in front of the transcript hash, or what a key has in front of its direction. */
+const labelOf = (version: Version, use: Role | "key"): Term =>
+  name(`sealane/channel/${version}/${use}${use === "key" ? "" : "\0"}`);
+export const LABELS: readonly Term[] = [
+  labelOf(2, "init"),
+  ...(["response", "final", "key"] as const).flatMap((use) => [labelOf(2, use), labelOf(3, use)]),
+];
 const BOTH_DIRECTIONS = name("both directions");
 /** The frame types as one byte, and the counter of a first record. */
 export const FRAME_TYPE_CHANNEL = name("frame type 0");
@@ -72,8 +78,9 @@ const CLIENT_CERTIFICATE = name("certificate of a client");
 /** What everybody knows from the start. */
 export const CONSTANTS: readonly Term[] = [
   ...Object.values(KINDS),
-  ...Object.values(LABELS),
-  ...[VERSION, KEY_LABEL, BOTH_DIRECTIONS, FRAME_TYPE_CHANNEL, FRAME_TYPE_FORWARDED, FIRST_COUNTER, FORWARDED_HEADER],
+  ...Object.values(VERSIONS),
+  ...LABELS,
+  ...[MARK, NO_MARK, BOTH_DIRECTIONS, FRAME_TYPE_CHANNEL, FRAME_TYPE_FORWARDED, FIRST_COUNTER, FORWARDED_HEADER],
   ...[COMMAND, CLIENT_CERTIFICATE],
 ];
 
@@ -93,14 +100,14 @@ export function certifiedKey(certificate: Term): Term {
 /**
  * Makes a message from the values of its fields. It ignores values that this kind does not have.
  */
-export function makeMessage(protocol: Protocol, kind: MessageKind, values: Partial<Record<Field, Term>>): Message {
-  const all: Partial<Record<Field, Term>> = { ...values, kind: KINDS[kind], version: VERSION };
+export function makeMessage(protocol: Protocol, kind: MessageKind, version: Version, values: Values): Message {
+  const all: Values = { ...values, kind: KINDS[kind], version: VERSIONS[version] };
   const fields = new Map<Field, Term>();
   for (const field of protocol.layout[kind]) {
     const value = all[field];
     if (value !== undefined) fields.set(field, value);
   }
-  return { kind, values: fields, term: tuple(...fields.values()) };
+  return { kind, version, values: fields, term: tuple(...fields.values()) };
 }
 
 export function fieldOf(message: Message, field: Field): Term {
@@ -115,11 +122,16 @@ export function fieldOf(message: Message, field: Field): Term {
  */
 export function signedContent(protocol: Protocol, role: Role, messages: readonly Message[]): Term {
   if (protocol.signed === "unordered ends") return hash(set(...endsOf(messages)));
-  const fields = messages.flatMap(({ values }) =>
-    [...values].flatMap(([field, value]) => (protocol.unsigned.has(field) ? [] : [value])),
-  );
-  const transcriptHash = hash(tuple(...fields));
-  return protocol.signed === "transcript" ? transcriptHash : tuple(LABELS[role], transcriptHash);
+  const digest = transcriptHash(protocol.signed === "own message" ? messages.slice(-1) : messages, protocol.unsigned);
+  return protocol.signed === "transcript" ? digest : tuple(labelOf(messages.at(-1)?.version ?? 2, role), digest);
+}
+
+function transcriptHash(messages: readonly Message[], leftOut: ReadonlySet<Field>): Term {
+  const fields: Term[] = [];
+  for (const { values } of messages) {
+    for (const [field, value] of values) if (!leftOut.has(field)) fields.push(value);
+  }
+  return hash(tuple(...fields));
 }
 
 /**
@@ -149,34 +161,42 @@ export const handshakeIdOf = (init: Message): Term => first8(hash(init.term));
 
 /**
  * Derives the keys of an exchange.
+ * @param messages - The init and the response. Version 3 adds the final without its signature.
  * @param exponent - Our ephemeral key.
  * @param share - The peer's.
  */
 export function keysOf(
   protocol: Protocol,
-  init: Message,
-  response: Message,
+  messages: readonly [init: Message, response: Message, final?: Message],
   [exponent, share]: readonly [Term, Term],
-  responder: Term,
 ): ExchangeKeys {
-  const initiator = fieldOf(init, "initiator");
-  const salt = protocol.transcriptInKeys ? hash(tuple(init.term, response.term)) : EMPTY;
-  const prk = extract(salt, xOf(raise(share, exponent)));
+  const [init, response, final] = messages;
+  const hashed = final?.version === 3 ? [init, response, final] : [init, response];
+  const salt = protocol.transcriptInKeys ? transcriptHash(hashed, protocol.unhashed) : EMPTY;
+  const prk = extract(salt, secretOf(protocol, xOf(raise(share, exponent)), final?.values.get("kemCiphertext")));
+  const label = labelOf(response.version, "key");
   if (!protocol.keyPerDirection) {
-    const key = expand(prk, tuple(KEY_LABEL, BOTH_DIRECTIONS));
+    const key = expand(prk, tuple(label, BOTH_DIRECTIONS));
     return { initiator: key, responder: key };
   }
+  const initiator = fieldOf(init, "initiator");
+  const responder = fieldOf(init, "responder");
   return {
-    initiator: expand(prk, tuple(KEY_LABEL, initiator, responder)),
-    responder: expand(prk, tuple(KEY_LABEL, responder, initiator)),
+    initiator: expand(prk, tuple(label, initiator, responder)),
+    responder: expand(prk, tuple(label, responder, initiator)),
   };
 }
 
+function secretOf({ halvesInKeys }: Protocol, curveSecret: Term, kemCiphertext: Term | undefined): Term {
+  if (kemCiphertext === undefined) return curveSecret;
+  return tuple(...halvesInKeys.map((half) => (half === "curve" ? curveSecret : kemSecretOf(kemCiphertext))));
+}
+
 /** Makes the tag of a confirm: the first record under the responder's key. */
-export function makeConfirm(protocol: Protocol, handshakeId: Term, key: Term): Message {
-  const header = makeMessage(protocol, "confirm", { handshakeId }).term;
+export function makeConfirm(protocol: Protocol, version: Version, handshakeId: Term, key: Term): Message {
+  const header = makeMessage(protocol, "confirm", version, { handshakeId }).term;
   const tag = aead(key, FIRST_COUNTER, tuple(FRAME_TYPE_CHANNEL, header), EMPTY);
-  return makeMessage(protocol, "confirm", { handshakeId, tag });
+  return makeMessage(protocol, "confirm", version, { handshakeId, tag });
 }
 
 /**

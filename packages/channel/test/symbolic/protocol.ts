@@ -1,12 +1,14 @@
 /**
- * Describes version 2 of the channel protocol as data (docs/spec/channel.md §2 to §4), and versions
- * that are broken on purpose. `real-bytes.test.ts` turns the terms of `VERSION_2` into bytes, and
- * compares them with what the real code signs, hashes and derives.
- *
- * Version 2 says most things twice. An id is in its own field, in the certificate and in the
- * handshake id. A role is in the label, in the kind and in the layout. Removing one of them breaks
- * nothing, so each broken version removes everything that protects one law.
+ * Describes versions 2 and 3 of the channel protocol as data (docs/spec/channel.md §2 to §4).
+ * `real-bytes.test.ts` turns the terms of `PROTOCOL` into bytes, and compares them with what the
+ * real code signs, hashes and derives. `variants.ts` has protocols that are broken on purpose.
  */
+
+export type Version = 2 | 3;
+/** What an end runs: "old" knows only version 2, "new" knows both, and "strict" requires 3. */
+export type Release = "old" | "new" | "strict";
+/** The two halves of the secret of version 3. */
+export type Half = "curve" | "ML-KEM";
 
 export type MessageKind = "init" | "response" | "final" | "confirm";
 /** The role in the label of a signature. A confirm has no signature. */
@@ -18,8 +20,13 @@ export type Field =
   | "initiator"
   | "responder"
   | "handshakeId"
+  /** The first 8 bytes of an init's nonce. A mark there offers version 3. */
+  | "mark"
   | "nonce"
   | "share"
+  /** Only messages of version 3 have the two fields of ML-KEM. */
+  | "kemKey"
+  | "kemCiphertext"
   | "certificate"
   /** The last field of its message. */
   | "signature"
@@ -32,11 +39,13 @@ export interface Protocol {
   readonly layout: Readonly<Record<MessageKind, readonly Field[]>>;
   /** Fields that no signature covers, in their own message and in later ones. */
   readonly unsigned: ReadonlySet<Field>;
+  /** Fields that the transcript hash of the key schedule leaves out. */
+  readonly unhashed: ReadonlySet<Field>;
   /**
-   * What a signature covers: all messages so far with or without a label for the role, or both
-   * ends' ids, nonces and shares without saying whose they are.
+   * What a signature covers: all messages so far with or without a label for the role, only its own
+   * message, or both ends' ids, nonces and shares without saying whose they are.
    */
-  readonly signed: "labelled transcript" | "transcript" | "unordered ends";
+  readonly signed: "labelled transcript" | "transcript" | "own message" | "unordered ends";
   /**
    * Whether a message is proven by the sender's signature, or by a secret that the keys of both
    * ends give.
@@ -44,14 +53,18 @@ export interface Protocol {
   readonly authenticator: "signature" | "static Diffie–Hellman";
   /** Whether the certificate's key must have the sender's id. */
   readonly certificateBoundToId: boolean;
-  /** How long a nonce and a share are used. */
+  /** How long a nonce, a share and an ML-KEM key are used. */
   readonly lifeOfShare: "attempt" | "pair of nodes" | "node";
-  /** When a responder starts to use new keys. */
+  /** When a responder starts to use keys of version 2. In version 3 it needs the final for them. */
   readonly responderSwitchesAt: "final" | "init";
   /** Whether the two directions have different keys. */
   readonly keyPerDirection: boolean;
   /** Whether the keys depend on the transcript hash. */
   readonly transcriptInKeys: boolean;
+  /** The secrets that the keys of version 3 depend on. */
+  readonly halvesInKeys: readonly Half[];
+  /** The messages at which a strict end refuses version 2. */
+  readonly strictAt: readonly ("init" | "response")[];
   /**
    * Who a primary believes has sent a forwarded command: the node whose key sealed it, or the
    * client that it names.
@@ -59,15 +72,16 @@ export interface Protocol {
   readonly originOfCommand: "forwarder" | "named client";
 }
 
-export const VERSION_2: Protocol = {
-  name: "version 2",
+export const PROTOCOL: Protocol = {
+  name: "the protocol",
   layout: {
-    init: ["kind", "version", "initiator", "responder", "nonce", "share", "certificate", "signature"],
-    response: ["kind", "version", "handshakeId", "nonce", "share", "certificate", "signature"],
-    final: ["kind", "version", "handshakeId", "signature"],
+    init: ["kind", "version", "initiator", "responder", "mark", "nonce", "share", "certificate", "signature"],
+    response: ["kind", "version", "handshakeId", "nonce", "share", "kemKey", "certificate", "signature"],
+    final: ["kind", "version", "handshakeId", "kemCiphertext", "signature"],
     confirm: ["kind", "version", "handshakeId", "tag"],
   },
   unsigned: new Set(),
+  unhashed: new Set(),
   signed: "labelled transcript",
   authenticator: "signature",
   certificateBoundToId: true,
@@ -75,67 +89,21 @@ export const VERSION_2: Protocol = {
   responderSwitchesAt: "final",
   keyPerDirection: true,
   transcriptInKeys: true,
+  halvesInKeys: ["curve", "ML-KEM"],
+  strictAt: ["init", "response"],
   originOfCommand: "forwarder",
 };
-
-export interface Weakened extends Protocol {
-  /** The law that the search must find broken. */
-  readonly breaks: Law;
-}
 
 /** The laws of docs/spec/channel.md §7. `claims.ts` says exactly what each means. */
 export type Law =
   | "secrecy"
   | "forward secrecy"
+  | "secrecy after a break"
+  | "no downgrade"
+  | "required version"
   | "agreement of the initiator"
   | "agreement of the responder"
   | "agreement on confirm"
   | "key-compromise impersonation"
   | "unknown key share"
   | "origin of a command";
-
-const weakened = (name: string, breaks: Law, changes: Partial<Protocol>): Weakened => ({
-  ...VERSION_2,
-  ...changes,
-  name,
-  breaks,
-});
-
-/** Everything that says who the two ends are, also indirectly. */
-const IDENTITIES: ReadonlySet<Field> = new Set(["initiator", "responder", "certificate", "handshakeId", "signature"]);
-
-export const WEAKENED: readonly Weakened[] = [
-  weakened("ids not signed, neither as such nor in certificates", "agreement of the initiator", {
-    unsigned: IDENTITIES,
-  }),
-  weakened("ids neither signed nor in the keys", "unknown key share", {
-    unsigned: IDENTITIES,
-    ...{ transcriptInKeys: false, keyPerDirection: false },
-  }),
-  weakened("roles not separated, and one share for both roles", "agreement of the responder", {
-    signed: "unordered ends",
-    lifeOfShare: "pair of nodes",
-  }),
-  weakened("nonce (version 1's salt) not signed", "agreement of the initiator", {
-    unsigned: new Set(["nonce", "handshakeId"]),
-  }),
-  weakened("certificate not bound to id", "agreement of the initiator", { certificateBoundToId: false }),
-  weakened("responder switches keys at init", "agreement of the responder", { responderSwitchesAt: "init" }),
-  weakened("one key for both directions", "agreement on confirm", { keyPerDirection: false }),
-  weakened("shares as long-lived as the node", "forward secrecy", { lifeOfShare: "node" }),
-  weakened("authenticated by a static shared secret", "key-compromise impersonation", {
-    authenticator: "static Diffie–Hellman",
-  }),
-  weakened("the primary believes who a forwarded command says has asked", "origin of a command", {
-    originOfCommand: "named client",
-  }),
-];
-
-/**
- * Each of these removes one of two protections. The search must find no attack, which shows that it
- * does not see attacks everywhere.
- */
-export const STILL_SAFE: readonly Protocol[] = [
-  { ...VERSION_2, name: "id fields not signed, while certificates are", unsigned: new Set(["initiator", "responder"]) },
-  { ...VERSION_2, name: "roles not in labels, while in kinds", signed: "transcript" },
-];

@@ -4,7 +4,8 @@
  * has sent, signed, hashed or derived. So nobody can change a message, a label or the key schedule
  * without changing the model.
  */
-import type { CryptoSuite } from "@sealane/crypto";
+import type { CryptoSuite, MlKem } from "@sealane/crypto";
+import { mlKemOf } from "@sealane/crypto/ml-kem/internal";
 import { nativeSuite } from "@sealane/crypto/native";
 import { concatBytes, hex, nodeIdBytes, utf8 } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
@@ -14,20 +15,22 @@ import {
   FIRST_COUNTER,
   FRAME_TYPE_CHANNEL,
   fieldOf,
-  handshakeIdOf,
-  KEY_LABEL,
   KINDS,
   LABELS,
+  MARK,
   type Message,
-  makeConfirm,
-  makeMessage,
   makeNode,
-  signedContent,
-  VERSION,
+  NO_MARK,
+  VERSIONS,
 } from "./messages.js";
-import { VERSION_2 } from "./protocol.js";
-import { begin, makeSession, type Progress, steps } from "./session.js";
-import { EMPTY, raise, type Term, xOf } from "./term.js";
+import { type Field, PROTOCOL, type Release } from "./protocol.js";
+import { begin, makeSession, type Session, type Step, steps } from "./session.js";
+import { EMPTY, kemSecretOf, raise, type Term, xOf } from "./term.js";
+
+const NO_BYTES = new Uint8Array(0);
+/** A public key of ML-KEM-1024 has this length, and so has a ciphertext (FIPS 203, table 3). */
+const ML_KEM_BYTES = 1568;
+const SIGNATURE_BYTES = 96;
 
 const u64 = (value: number): Uint8Array => Uint8Array.of(value, 0, 0, 0, 0, 0, 0, 0);
 
@@ -35,14 +38,26 @@ const u64 = (value: number): Uint8Array => Uint8Array.of(value, 0, 0, 0, 0, 0, 0
 interface Recorded {
   readonly signed: Uint8Array[];
   readonly agreed: Uint8Array[];
+  /** The ML-KEM key, its ciphertext and their secret. */
+  readonly encapsulated: Uint8Array[];
   readonly keys: Uint8Array[];
   readonly additionalData: Uint8Array[];
 }
 
 function recording(): Recorded & { readonly suite: CryptoSuite } {
-  const recorded: Recorded = { signed: [], agreed: [], keys: [], additionalData: [] };
+  const recorded: Recorded = { signed: [], agreed: [], encapsulated: [], keys: [], additionalData: [] };
+  const kem = mlKemOf(nativeSuite);
+  const mlKem: MlKem = {
+    generateKeyPair: () => kem.generateKeyPair(),
+    encapsulate: (publicKey) => {
+      const { ciphertext, secret } = kem.encapsulate(publicKey);
+      recorded.encapsulated.push(publicKey.slice(), ciphertext.slice(), secret.slice());
+      return { ciphertext, secret };
+    },
+  };
   const suite: CryptoSuite = {
     ...nativeSuite,
+    mlKem,
     sign: (key, message, hash) => {
       recorded.signed.push(message.slice());
       return nativeSuite.sign(key, message, hash);
@@ -71,110 +86,125 @@ function recording(): Recorded & { readonly suite: CryptoSuite } {
   return { ...recorded, suite };
 }
 
-/** An exchange of the model. The attacker passes everything on. */
-function exchangeOfTerms(): { readonly init: Message; readonly response: Message; readonly progress: Progress } {
+/** Returns the four steps of an exchange of the model. The attacker passes everything on. */
+function exchangeOfTerms(ofInitiator: Release, ofResponder: Release): readonly [Step, Step, Step, Step] {
   const a = makeNode("A");
   const b = makeNode("B");
-  const initiator = makeSession(VERSION_2, { self: a, peer: b, role: "initiator", nth: "1" });
-  const responder = makeSession(VERSION_2, { self: b, peer: a, role: "responder", nth: "1" });
+  const initiator = makeSession(PROTOCOL, { self: a, peer: b, role: "initiator", release: ofInitiator }, "1");
+  const responder = makeSession(PROTOCOL, { self: b, peer: a, role: "responder", release: ofResponder }, "1");
   const offers = [initiator.own, responder.own];
-  const choices = { offers, certificates: [a, b], signatures: "seen", twins: false } as const;
-  const first = begin(VERSION_2, initiator);
-  const known = Knowledge.of(first.sent);
-  const [second] = steps(VERSION_2, responder, { at: "start" }, known, choices);
-  const [third] = steps(VERSION_2, initiator, first.progress, known.with(second?.sent ?? []), choices);
-  const { init, response } = third?.progress ?? {};
-  if (third === undefined || init === undefined || response === undefined)
-    throw new Error("the model's exchange is stuck");
-  return { init, response, progress: third.progress };
+  const choices = {
+    offers,
+    versions: [2, 3],
+    encapsulates: false,
+    certificates: [a, b],
+    signatures: "seen",
+    twins: false,
+  } as const;
+  const answer = (session: Session, progress: Step["progress"], { sent }: Step): Step => {
+    const [step] = steps(PROTOCOL, session, progress, Knowledge.of(sent), choices);
+    if (step === undefined) throw new Error("the model's exchange is stuck");
+    return step;
+  };
+  const first = begin(PROTOCOL, initiator);
+  const second = answer(responder, { at: "start" }, first);
+  const third = answer(initiator, first.progress, second);
+  return [first, second, third, answer(responder, second.progress, third)];
 }
 
-describe("the model of version 2 has the bytes of a real exchange", () => {
+describe.each([
+  { initiator: "new", responder: "new" },
+  { initiator: "new", responder: "old" },
+  { initiator: "old", responder: "new" },
+  { initiator: "old", responder: "old" },
+] as const)("the model has the bytes of a real exchange from $initiator to $responder", ({ initiator, responder }) => {
   const { suite, ...recorded } = recording();
   const world = makeWorld(suite);
   recorded.signed.length = 0; // The service's signatures on certificates do not count.
-  const pair = establishedPair({ world, suite });
-  const wire = (kind: number): Uint8Array => pair.handshake(kind)[0] ?? new Uint8Array(0);
-  const { init, response, progress } = exchangeOfTerms();
+  const versions = { low: initiator === "new" ? 3 : 2, high: responder === "new" ? 3 : 2 } as const;
+  const pair = establishedPair({ world, suite, versions });
+  const wire = (kind: number): Uint8Array => pair.handshake(kind)[0] ?? NO_BYTES;
+  const exchange = exchangeOfTerms(initiator, responder);
+  const sent = exchange.map((step) => step.sent[0] ?? EMPTY);
+  const signatures = sent.slice(0, 3).map(({ parts }) => parts.at(-1) ?? EMPTY);
+  const { init, response, final, keys } = exchange[3].progress;
+  if (init === undefined || response === undefined || final === undefined) throw new Error("the model has no final");
+  const [kemKey = NO_BYTES, kemCiphertext = NO_BYTES, kemSecret = NO_BYTES] = recorded.encapsulated;
   const values = new Map<Term, Uint8Array>([
     ...[KINDS.init, KINDS.response, KINDS.final, KINDS.confirm].map(
       (kind, index) => [kind, u64(INIT + index)] as const,
     ),
-    ...Object.values(LABELS).map((label) => [label, utf8(label.text)] as const),
-    [VERSION, u64(2)],
-    [KEY_LABEL, utf8(KEY_LABEL.text)],
+    ...[...LABELS, MARK].map((label) => [label, utf8(label.text)] as const),
+    ...signatures.map((signature, index) => [signature, wire(INIT + index).subarray(-SIGNATURE_BYTES)] as const),
+    [VERSIONS[2], u64(2)],
+    [VERSIONS[3], u64(3)],
     [FRAME_TYPE_CHANNEL, Uint8Array.of(0)],
     [FIRST_COUNTER, u64(1)],
     [fieldOf(init, "initiator"), nodeIdBytes(world.low.id)],
     [fieldOf(init, "responder"), nodeIdBytes(world.high.id)],
-    ...atomsOf(init, wire(INIT), 16 + 64, world.low.certificate),
-    ...atomsOf(response, wire(RESPONSE), 16 + 8, world.high.certificate),
-    [
-      xOf(raise(fieldOf(response, "share"), fieldOf(init, "share").parts[0] ?? EMPTY)),
-      recorded.agreed[0] ?? new Uint8Array(0),
-    ],
+    [NO_MARK, wire(INIT).subarray(80, 88)],
+    ...atomsOf(init, {
+      nonce: wire(INIT).subarray(88, 112),
+      share: wire(INIT).subarray(112, 209),
+      certificate: blob(world.low.certificate),
+    }),
+    ...atomsOf(response, {
+      nonce: wire(RESPONSE).subarray(24, 56),
+      share: wire(RESPONSE).subarray(56, 153),
+      kemKey,
+      certificate: blob(world.high.certificate),
+    }),
+    ...atomsOf(final, { kemCiphertext }),
+    [kemSecretOf(final.values.get("kemCiphertext") ?? EMPTY), kemSecret],
+    [xOf(raise(fieldOf(response, "share"), fieldOf(init, "share").parts[0] ?? EMPTY)), recorded.agreed[0] ?? NO_BYTES],
   ]);
-  const bytesOf = (term: Term): Uint8Array => evaluate(term, values);
+  const hexOf = (term: Term | undefined): string => hex(evaluate(term ?? EMPTY, values));
 
-  it("in the init and the response", () => {
-    expect(hex(bytesOf(init.term))).toBe(hex(wire(INIT)));
-    expect(hex(bytesOf(response.term))).toBe(hex(wire(RESPONSE)));
+  it("in the version, and in the use of ML-KEM", () => {
+    const isHybrid = initiator === "new" && responder === "new";
+    expect([response.version, pair.low.version, pair.high.version]).toEqual(Array(3).fill(isHybrid ? 3 : 2));
+    expect(recorded.encapsulated.map(({ length }) => length)).toEqual(isHybrid ? [ML_KEM_BYTES, ML_KEM_BYTES, 32] : []);
+    expect(hexOf(NO_MARK) === hexOf(MARK)).toBe(initiator === "new");
+  });
+
+  it("in the init, the response and the final", () => {
+    expect(sent.slice(0, 3).map(hexOf)).toEqual([INIT, RESPONSE, FINAL].map((kind) => hex(wire(kind))));
   });
 
   it("in all three signatures", () => {
-    const unsigned = (message: Message): Message =>
-      makeMessage(VERSION_2, message.kind, {
-        ...Object.fromEntries([...message.values].filter(([f]) => f !== "signature")),
-      });
-    const final = makeMessage(VERSION_2, "final", { handshakeId: handshakeIdOf(init) });
-    const contents = [
-      signedContent(VERSION_2, "init", [unsigned(init)]),
-      signedContent(VERSION_2, "response", [init, unsigned(response)]),
-      signedContent(VERSION_2, "final", [init, response, final]),
-    ];
-    expect(contents.map((content) => hex(bytesOf(content)))).toEqual(recorded.signed.map(hex));
-    expect(hex(wire(FINAL)).startsWith(hex(bytesOf(final.term)))).toBe(true);
-    expect(wire(FINAL).length).toBe(bytesOf(final.term).length + 96);
+    expect(signatures.map(({ parts: [, content] }) => hexOf(content))).toEqual(recorded.signed.map(hex));
   });
 
   it("in the keys of both directions", () => {
-    const keys = new Set(recorded.keys.map(hex));
-    expect(keys).toEqual(
-      new Set([progress.keys?.initiator, progress.keys?.responder].map((key) => hex(bytesOf(key ?? EMPTY)))),
-    );
+    expect(exchange[2].progress.keys).toEqual(keys);
+    expect(new Set(recorded.keys.map(hex))).toEqual(new Set([keys?.initiator, keys?.responder].map(hexOf)));
   });
 
   it("in the confirm", () => {
-    const { term } = makeConfirm(VERSION_2, handshakeIdOf(init), progress.keys?.responder ?? EMPTY);
-    const header = makeMessage(VERSION_2, "confirm", { handshakeId: handshakeIdOf(init) });
-    const tag = term.parts.at(-1);
-    const [key, counter, additionalData, plaintext] = tag?.parts ?? [];
-    expect([key, counter, plaintext]).toEqual([progress.keys?.responder, FIRST_COUNTER, EMPTY]);
-    expect(hex(bytesOf(additionalData ?? EMPTY))).toBe(hex(recorded.additionalData[0] ?? new Uint8Array(0)));
-    const bytes = bytesOf(header.term);
-    expect(hex(wire(CONFIRM).subarray(0, bytes.length))).toBe(hex(bytes));
-    expect(hex(wire(CONFIRM).subarray(bytes.length + 4, bytes.length + 12))).toBe(hex(bytesOf(FIRST_COUNTER)));
+    const fields = sent[3]?.parts ?? [];
+    const [key, counter, additionalData, plaintext] = fields.at(-1)?.parts ?? [];
+    expect([key, counter, plaintext]).toEqual([keys?.responder, FIRST_COUNTER, EMPTY]);
+    expect(hexOf(additionalData)).toBe(hex(recorded.additionalData[0] ?? NO_BYTES));
+    // The header has 24 bytes. The key id and the counter follow it.
+    expect(hex(wire(CONFIRM).subarray(0, 24))).toBe(fields.slice(0, -1).map(hexOf).join(""));
+    expect(hex(wire(CONFIRM).subarray(28, 36))).toBe(hexOf(FIRST_COUNTER));
   });
 });
 
-/**
- * Returns nonce (32), share (97), certificate (blob) and signature (96). `at` is where the nonce
- * starts.
- */
+/** Gives these bytes to the fields that the message has. */
 function atomsOf(
   message: Message,
-  bytes: Uint8Array,
-  at: number,
-  certificate: Uint8Array,
+  bytes: Partial<Record<Field, Uint8Array>>,
 ): readonly (readonly [Term, Uint8Array])[] {
-  const blobEnd = at + 32 + 97 + 4 + certificate.length;
-  expect(hex(bytes.subarray(blobEnd - certificate.length, blobEnd))).toBe(hex(certificate));
-  return [
-    [fieldOf(message, "nonce"), bytes.subarray(at, at + 32)],
-    [fieldOf(message, "share"), bytes.subarray(at + 32, at + 32 + 97)],
-    [fieldOf(message, "certificate"), bytes.subarray(at + 32 + 97, blobEnd)],
-    [fieldOf(message, "signature"), bytes.subarray(blobEnd)],
-  ];
+  return [...message.values].flatMap(([field, term]) => {
+    const value = bytes[field];
+    return value === undefined ? [] : [[term, value] as const];
+  });
+}
+
+/** Puts the length in front, as u32 little-endian. */
+function blob(bytes: Uint8Array): Uint8Array {
+  return concatBytes(Uint8Array.of(bytes.length & 0xff, bytes.length >> 8, 0, 0), bytes);
 }
 
 /** Returns the bytes of a term, from the bytes of some of its parts. */

@@ -31,6 +31,12 @@ export type Constructor =
    * s.
    */
   | "sign"
+  /** The public key of ML-KEM for a private key. */
+  | "kemKey"
+  /** (public key, seed). The holder of the private key gets the seed out of it. */
+  | "kemCiphertext"
+  /** (public key, seed). The secret depends on both (FIPS 203, algorithm 17). */
+  | "kemSecret"
   /** (key, counter, aad, plaintext). */
   | "aead";
 
@@ -52,6 +58,9 @@ export const first8 = (digest: Term): Term => intern("first8", "", [digest]);
 export const extract = (salt: Term, ikm: Term): Term => intern("extract", "", [salt, ikm]);
 export const expand = (prk: Term, info: Term): Term => intern("expand", "", [prk, info]);
 export const xOf = (point: Term): Term => intern("x", "", [point]);
+export const kemKeyOf = (privateKey: Term): Term => intern("kemKey", "", [privateKey]);
+export const encapsulate = (kemKey: Term, seed: Term): Term => intern("kemCiphertext", "", [kemKey, seed]);
+export const kemSecretOf = (ciphertext: Term): Term => intern("kemSecret", "", ciphertext.parts);
 export const aead = (key: Term, counter: Term, aad: Term, plaintext: Term): Term =>
   intern("aead", "", [key, counter, aad, plaintext]);
 
