@@ -322,7 +322,9 @@ export class ServiceClient implements RecordsClient {
 
   async state(options: CallOptions = {}): Promise<NodeState> {
     warnOfUnknown("state", options);
-    return this.#get("/node/state?channelVersion=3", json(parseNodeState), options);
+    // Otherwise a node takes this for an earlier client, which refuses version 3 of a channel.
+    const headers = { accept: "application/json; channel=3" };
+    return this.#exchange.ask({ ...get("/node/state", json(parseNodeState)), headers }, this.#deadline(options));
   }
 
   async network(options: CallOptions = {}): Promise<NetworkState> {

@@ -50,9 +50,7 @@ test("get, status, state, network and ballot send the right requests", async () 
   const ballot = { action, signedAtMs: 0, memberId: NODE, signature: "AA==" };
   expect((await failure(script, client.ballot(ballot))).code).toBe("undecided");
   expect(script.urls).toEqual(
-    ["/records/k", "/tx/2.3", "/node/state?channelVersion=3", "/node/network", "/governance/ballots"].map(
-      (path) => A + path,
-    ),
+    ["/records/k", "/tx/2.3", "/node/state", "/node/network", "/governance/ballots"].map((path) => A + path),
   );
   expect(script.seen.at(-1)?.body).toBe(JSON.stringify(ballot));
 });

@@ -1,6 +1,8 @@
+import { connect } from "@sealane/client";
 import { expect, onTestFinished, test } from "vitest";
 import { contentAt } from "../src/ask.js";
 import { NodeProcess, until, voting } from "../src/programs.js";
+import { fetchingClient } from "./clients.js";
 import { startLoad } from "./load.js";
 import { LISTEN, programsOf, serviceIn, TODAY, temporaryDir } from "./support.js";
 
@@ -32,7 +34,15 @@ test("a service of 0.4.0 ends on version 3 under load, also with nodes that were
     await service.resume(TODAY, [node]);
     await expectProgress();
   };
+  const fetching = fetchingClient({ name: "today", library: { client: { connect } } }, service.server());
+  // The command and the client may be upgraded before the nodes, or stay when a node goes back.
+  const expectStatus = async () => {
+    await until(async () => !(await TODAY.run("status", ...service.asking)).includes("late:"));
+    for (const client of [clients[3], fetching]) expect((await client.state()).channels).toHaveLength(3);
+  };
+  await expectStatus();
   await upgrade(second);
+  await expectStatus();
   await untilVersion(second, first, 2);
   await upgrade(first);
   await untilVersion(first, second, 3);
@@ -63,7 +73,9 @@ test("a service of 0.4.0 ends on version 3 under load, also with nodes that were
   // Clients of 0.4.0 refuse a later version, and today's see it.
   expect(await earlier.run("status", ...service.asking)).toContain("can commit");
   const newest = await Promise.all(
-    [clients[0], clients.at(-1)].map(async (client) => (await client.state()).channels[0].version),
+    [clients[0], fetchingClient({ name: "0.4.0", library }, service.server()), clients[3], fetching].map(
+      async (client) => (await client.state()).channels[0].version,
+    ),
   );
-  expect(newest).toEqual([2, 3]);
+  expect(newest).toEqual([2, 2, 3, 3]);
 });

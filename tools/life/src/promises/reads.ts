@@ -1,7 +1,6 @@
 /** Reads and lists show the newest committed values. Those that are forwarded stay secret. */
 import { deepStrictEqual } from "node:assert";
 import { errorCode } from "@sealane/wire";
-import { parseNodeState } from "@sealane/wire/api";
 import { DEED, KEYS, type Service } from "../service.js";
 import type { Check } from "./promise.js";
 
@@ -18,7 +17,7 @@ export function reads(service: Service): Check {
         deepStrictEqual({ key, value }, { key, value: accounts.get(key) });
       }
       if (Number((await service.get(node, "/node/upgrade")).formats) < 4) return;
-      const { channels } = parseNodeState(await service.get(node, "/node/state?channelVersion=3"));
+      const { channels } = await client.state();
       deepStrictEqual(
         channels.filter(({ open, version }) => open && version !== 3),
         [],

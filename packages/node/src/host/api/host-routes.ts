@@ -7,7 +7,7 @@ import { methodNotAllowed, refuseConditions } from "../../base/http.js";
 import { type Answer, type ClientRequest, jsonAnswer, refusal } from "../../base/request.js";
 import { HOST_ROUTES } from "../../base/rights.js";
 import { patternOf } from "../../base/routing.js";
-import type { ApiHandler, ApiHandlers, ApiRequest } from "./api-server.js";
+import type { ApiHandler, ApiHandlers } from "./api-server.js";
 import { forOldClient } from "./deprecated.js";
 import { headersNamed } from "./http-forms.js";
 import { ShareDesk } from "./share-desk.js";
@@ -70,8 +70,10 @@ export function apiHandlers(
         return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "POST", () => desk.handleShare(request.body));
       case undefined: {
         const headers = headersNamed(app.headers, request.headers);
-        if (host !== undefined) return host.handleRequest({ ...request, path: pathOf(request), method, headers }, gone);
-        const state = request.path.split("?")[0] === "/node/state" && method === "GET" ? stateOf() : undefined;
+        // The state depends on it. RFC 9110 §12.5.1: a request without it accepts anything.
+        if (request.path === "/node/state") headers.accept = request.headers.accept ?? "*/*";
+        if (host !== undefined) return host.handleRequest({ ...request, method, headers }, gone);
+        const state = request.path === "/node/state" && method === "GET" ? stateOf() : undefined;
         return state === undefined ? NOT_TRUSTED : { status: 200, body: utf8(JSON.stringify(state)) };
       }
     }
@@ -84,14 +86,6 @@ export function apiHandlers(
     openSession: (caller, link) => hostOf()?.openSession(caller, link),
     lastCommit: () => stateOf()?.committed,
   };
-}
-
-/**
- * Earlier clients refuse version 3 of a channel, so later ones ask for it by a parameter. All of
- * them ask for JSON by name. Other programs, such as curl, need no parameter.
- */
-function pathOf({ path, headers }: ApiRequest): string {
-  return path === "/node/state" && headers.accept !== "application/json" ? `${path}?channelVersion=3` : path;
 }
 
 function answerOf(method: string, allowed: "GET" | "POST", run: () => object): Answer {

@@ -56,8 +56,7 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
   const routes: Required<Feature>["routes"] = {
     "GET /node/state": {
       type: "local",
-      parameters: ["channelVersion"],
-      run: ({ query }, nowMs) => (query.channelVersion === undefined ? withVersion2(state(nowMs)) : state(nowMs)),
+      run: ({ headers }, nowMs) => (isEarlierClient(headers.accept) ? withVersion2(state(nowMs)) : state(nowMs)),
     },
     "GET /node/network": { type: "local", run: (_, nowMs) => network(nowMs) },
     "POST /node/join": joinerEndpoint(parts, joiners),
@@ -175,7 +174,15 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
   };
 }
 
-/** Clients before 0.5.0 refuse a state in which a channel has a later version. */
+/**
+ * Clients before 0.5.0 send no `accept` in a session, and this one over HTTP. A parameter cannot
+ * tell later clients from them, because earlier nodes would refuse it.
+ */
+function isEarlierClient(accept: string | undefined): boolean {
+  return accept === undefined || accept === "application/json";
+}
+
+/** Those clients refuse a state in which a channel has a later version. */
 function withVersion2(state: NodeState): NodeState {
   return { ...state, channels: state.channels.map((each) => (each.version === 3 ? { ...each, version: 2 } : each)) };
 }
