@@ -86,7 +86,7 @@ export class ChannelEnd {
     if (spkiHash(suite, self.keyPair.publicKey.spki) !== self.id)
       throw new RangeError("self.id is not the id of its key");
     if (peer === self.id) throw new RangeError("a node has no channel to itself");
-    if (trust.requirePostQuantum === true && parts.kem === undefined) {
+    if (trust.requirePostQuantum && parts.kem === undefined) {
       throw new RangeError("requirePostQuantum needs version 3, and this channel speaks an older one");
     }
     this.peer = peer;

@@ -32,9 +32,9 @@ import { RecordLayerV1 } from "./v1/record-layer.js";
  * }
  */
 export class Channel extends ChannelEnd {
-  /** @throws {RangeError} for limits out of bounds, and for wrong ids. */
+  /** @throws {RangeError} for limits out of bounds, for wrong ids, and for a misplaced option. */
   constructor(options: ChannelOptions, parts?: ChannelParts) {
-    super(options, parts ?? { kem: options.version === undefined ? mlKemOf(options.suite) : undefined });
+    super(checked(options), parts ?? { kem: options.version === undefined ? mlKemOf(options.suite) : undefined });
     if (options.version === undefined || parts !== undefined) return;
     if (options.version === 1 && new.target !== Channel) throw new RangeError("for version 1, extend ChannelV1");
     // biome-ignore lint/correctness/noConstructorReturn: the deprecated option chooses the class
@@ -88,4 +88,16 @@ export class ChannelV1 extends Channel {
     }
     return super.pollOutput();
   }
+}
+
+/** Each of these mistakes would otherwise allow version 2 in silence. */
+function checked(options: ChannelOptions): ChannelOptions {
+  const { version, trust } = options;
+  if (version !== undefined && version !== 1 && version !== 2) {
+    throw new RangeError("the option version may only be 1 or 2. Leave it out to get version 3");
+  }
+  const names = [...Object.keys(options), ...Object.keys(trust).map((name) => `trust.${name}`)];
+  const wrong = names.find((name) => /quantum/i.test(name) && name !== "trust.requirePostQuantum");
+  if (wrong !== undefined) throw new RangeError(`there is no option ${wrong}. Write trust.requirePostQuantum`);
+  return options;
 }

@@ -98,6 +98,7 @@ const provoke: Record<PlainCode, () => readonly ChannelErrorCode[]> = {
   "bad-share": high(() => forgeInit(world, "low", { share: new Uint8Array(97).fill(4) })),
   "signature-length": high(() => init().slice(0, -32)),
   "bad-signature": high(() => flip(init(), 8 * (16 + 64))),
+  "not-post-quantum": () => new Pair({ world, trust: { requirePostQuantum: true } }).handle("high", init()),
   collision: () => {
     const pair = new Pair({ world, network: () => [] });
     pair.initiate("high");

@@ -170,6 +170,13 @@ describe("`requirePostQuantum`", () => {
     expect([pair.run(100).logs.high.rejected, pair.high.isOpen]).toEqual([["not-post-quantum"], false]);
   });
 
+  it.each([{ requirePostQuantum: true }, { trust: { ...trust, requirePostquantum: true } }, { version: 3 }])(
+    "is not lost in silence by a mistake with the options: %#",
+    (mistake) => {
+      expect(() => new Channel({ ...options, ...mistake })).toThrow(/Write trust.requirePostQuantum|Leave it out/);
+    },
+  );
+
   it("is an error in a channel that cannot have version 3", () => {
     const strict = { ...options, trust: { ...trust, requirePostQuantum: true } };
     expect(() => new Channel({ ...strict, version: 2 })).toThrow(RangeError);

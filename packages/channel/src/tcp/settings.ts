@@ -7,6 +7,24 @@ import { Source } from "./source.js";
 /** A timer of Node.js cannot wait longer. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
+const OPTIONS = [
+  "host",
+  "port",
+  "credentials",
+  "peer",
+  "timeoutMs",
+  "stallTimeoutMs",
+  "rekeyAfterMs",
+  "requirePostQuantum",
+  "onEvent",
+  "connectTimeoutMs",
+  "connectionsMax",
+  "onError",
+];
+/** The unknown options of which this process has warned. */
+const warned = new Set<string>();
+const WARNINGS_MAX = 256;
+
 export interface ConnectionOptions {
   /** Default "127.0.0.1", so that a listener is reachable from other machines only on purpose. */
   readonly host?: string | undefined;
@@ -52,6 +70,7 @@ export async function readSettings(
   options: ConnectionOptions & { readonly peer?: string | readonly string[] | undefined },
 ): Promise<Settings> {
   const { host = "127.0.0.1", peer, onEvent, requirePostQuantum = false } = options;
+  warnOfUnknown(options);
   const names = peer === undefined ? undefined : [peer].flat();
   if (names?.length === 0 || names?.some((name) => typeof name !== "string" || name === "")) {
     throw new TypeError("The option `peer` must be a name, or a list with at least one name.");
@@ -70,6 +89,16 @@ export async function readSettings(
   // The program's code runs later, so it never sees or disturbs a half-made change.
   const notify = (event: ConnectionEvent): void => onEvent && queueMicrotask(() => onEvent(event));
   return { host, keeper: new Keeper(source, fetched, notify), names, ...times, requirePostQuantum, notify };
+}
+
+/** A misspelled `peer` or `requirePostQuantum` would let in unwanted peers. */
+function warnOfUnknown(options: object): void {
+  for (const name of Object.keys(options)) {
+    if (OPTIONS.includes(name) || warned.has(name) || warned.size >= WARNINGS_MAX) continue;
+    warned.add(name);
+    const what = `\`connect\` and \`listen\` ignore the option ${JSON.stringify(name)}`;
+    process.emitWarning(`${what}. They know these: ${OPTIONS.join(", ")}.`, "Sealane");
+  }
 }
 
 export function wholeNumber(option: string, value: number, min = 1, max = TIMER_MS_MAX): number {

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { expect, test } from "vitest";
 import { MESSAGE_BYTES_MAX } from "../../src/tcp.js";
 import { errorOf, is, pattern, same, startPair, textsOf } from "./pair.js";
@@ -80,4 +81,10 @@ test("two programs of this release meet `requirePostQuantum`, and report nothing
   expect((await server.receive())?.text).toBe("hello");
   expect([events.all, serverEvents.all]).toEqual([[], []]);
   await expect(startPair({ requirePostQuantum: "false" })).rejects.toThrow("must be true or false");
+});
+
+test("a misspelled option gets a warning", async () => {
+  const warning = once(process, "warning");
+  await startPair({ requirePostquantum: true });
+  expect(String(await warning)).toMatch(/ignore the option "requirePostquantum".*requirePostQuantum/);
 });
