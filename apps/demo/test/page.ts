@@ -92,6 +92,9 @@ export async function takeTour(width: number): Promise<void> {
   await focus(page, /^init: /);
   await page.keyboard.press("Enter");
   await page.locator(".diagram .parts", { hasText: "endorsed by" }).waitFor();
+  await focus(page, /^response: /);
+  await page.keyboard.press("Enter");
+  await page.locator(".diagram .parts", { hasText: /the classical half.*the post-quantum half.*1,568 B/s }).waitFor();
   await page.locator(".verdict.broken").waitFor();
   await page.locator(".shown-proof dd", { hasText: "coffee" }).waitFor();
   expect(await barriers(page)).toEqual([]);

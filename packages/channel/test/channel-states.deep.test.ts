@@ -1,7 +1,7 @@
-/** The largest search among real channels, and the largest one for attacks on their model. */
+/** The largest searches among real channels, and those for attacks on their model. */
 import { exploreAll } from "./exploration/exploration-tests.js";
 import { CROSSING_LEAKS } from "./symbolic/scenarios.js";
-import { expectNoAttack } from "./symbolic/symbolic-tests.js";
+import { DEEP_SEARCHES, expectNoAttack } from "./symbolic/symbolic-tests.js";
 
 exploreAll([
   {
@@ -9,6 +9,12 @@ exploreAll([
     budget: { initiates: 2, losses: 1, rekeys: 1, records: 1 },
     statesMin: 210_000,
   },
+  ...(["low", "high"] as const).map((old) => ({
+    what: `two crossing inits, an upgrade of the ${old} end, one loss and one duplicate`,
+    old,
+    budget: { initiates: 2, upgrades: 1, losses: 1, duplicates: 1 },
+    statesMin: 256_000,
+  })),
 ]);
 
-expectNoAttack([{ scenario: CROSSING_LEAKS, statesMin: 9_000 }]);
+expectNoAttack([{ scenario: CROSSING_LEAKS, statesMin: 14_311 }, ...DEEP_SEARCHES]);
