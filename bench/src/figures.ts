@@ -77,7 +77,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const read = async <T>(name: string): Promise<T> =>
     JSON.parse(await readFile(new URL(`docs/performance/${name}.json`, ROOT), "utf8")) as T; // written by `writeFigures`
   const etcd = await Promise.all(["etcd-node20", "etcd-node24"].map(read<TableFigures & Conditions>));
-  const channel = await read<Report>("channel");
+  const channel = await Promise.all(["channel-node20", "channel-node24"].map(read<Report>));
   const audit = await read<Report>("audit");
   const growth = await read<Report>("growth");
   const embedded = await read<Report>("embedded");
@@ -87,7 +87,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [[conditionsOf(etcd), ...laterConditions(etcd)].join(" "), ...comparisonTable(etcd)]],
-    ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
+    ["channel", [conditionsOf(channel), ...verdictTable(channel.flatMap(ratiosOf))]],
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
     [
       "growth",
@@ -131,8 +131,10 @@ function laterConditions(runs: readonly TableFigures[]): string[] {
   });
 }
 
+/** Each run gets a column, which has the name of its Node.js. */
 function ratiosOf(report: Report): Verdict[] {
-  return verdictsOf(report).filter(({ peer }) => peer !== undefined);
+  const [contestant = "sealane"] = /Node\.js \d+/.exec(report.conditions) ?? [];
+  return verdictsOf(report).flatMap((each) => (each.peer === undefined ? [] : { ...each, contestant }));
 }
 
 function verdictsOf({ sections }: Report): Verdict[] {
