@@ -35,9 +35,21 @@ async function packLibraries(): Promise<void> {
       if (library.startsWith("@sealane/")) continue;
       const path = fs.realpathSync(join(folder, "node_modules", library));
       // A copy has no hard links, which npm would leave out.
-      await sh(`cp -R "${path}" package && tar -czf ${basename(path)}.tgz package && rm -r package`, { cwd });
+      await sh(`cp -R "${path}" package`, { cwd });
+      bundleDependencies(join(cwd, "package"), path.slice(0, -library.length));
+      await sh(`tar -czf ${basename(path)}.tgz package && rm -r package`, { cwd });
     }
   }
+}
+
+/** A library may need other versions than ours, and npm takes only one file for each name. */
+function bundleDependencies(folder: string, installed: string): void {
+  const manifest = readManifest(folder);
+  const names = Object.keys(manifest.dependencies ?? {});
+  for (const name of names) {
+    fs.cpSync(fs.realpathSync(join(installed, name)), join(folder, "node_modules", name), { recursive: true });
+  }
+  fs.writeFileSync(join(folder, "package.json"), JSON.stringify({ ...manifest, bundleDependencies: names }));
 }
 
 beforeAll(async () => {
