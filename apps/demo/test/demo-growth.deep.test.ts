@@ -59,7 +59,7 @@ test("a node joins and leaves by ballot, and the page knows how it joined", { ti
 
   const protections = (kind: string) =>
     meeting.steps.find((step) => step.kind === kind)?.parts.map(({ protection }) => protection);
-  expect(protections("final")).toEqual(["open", "authenticated", "authenticated", "authenticated"]);
+  expect(protections("final")).toEqual(["open", "authenticated", "authenticated", "authenticated", "authenticated"]);
   expect(protections("calls")).toEqual(["open", "authenticated", "authenticated", "encrypted"]);
 
   // The network sees who talks, but not what is written.
