@@ -161,7 +161,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
     let project: Shell;
     beforeAll(async () => {
       project = await newUser(join(dir, "tools"));
-      // With several threads, npm can hang among so many files, because no thread wakes for a request.
+      // Among so many files npm can hang, because none of several threads wakes for a request.
       await sh(`echo {} > package.json && UV_THREADPOOL_SIZE=1 npm install ${packed} ${TOOLS}`, project);
     }, TIMEOUT_MS);
     testUsersTools(() => project);
