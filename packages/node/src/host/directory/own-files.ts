@@ -17,7 +17,7 @@ import { readSmallFile } from "./small-files.js";
 
 export class OwnFiles {
   readonly #dataDir: DataDir;
-  readonly #ledger: Pick<FileLedger, "filesAfter">;
+  readonly #ledger: Pick<FileLedger, "filesAfter" | "firstSeqno">;
   readonly #paths: { readonly ledgerPath: string; readonly keysPath: string };
   /** When the folder of chunks and the file with the keys were last found right. */
   #chunksMark: string | undefined;
@@ -25,12 +25,15 @@ export class OwnFiles {
   #keys: string | undefined;
   /** The chunk that this process has open. Some file systems keep only the inodes of open files. */
   #open: { readonly path: string; readonly ino: number } | undefined;
+  /** The first chunk when the chunks were last found right. */
+  #first: { readonly path: string; readonly seqno: number } | undefined;
   #error: NodeError | undefined;
 
-  constructor(dataDir: DataDir, ledger: Pick<FileLedger, "filesAfter">) {
+  constructor(dataDir: DataDir, ledger: Pick<FileLedger, "filesAfter" | "firstSeqno">) {
     this.#dataDir = dataDir;
     this.#ledger = ledger;
     this.#paths = { ledgerPath: dataDir.ledgerPath, keysPath: join(dataDir.path, PRIVATE_FILE) };
+    this.#noteFirst();
   }
 
   get areLost(): boolean {
@@ -100,11 +103,23 @@ export class OwnFiles {
     const after = await this.#newestSnapshot();
     // One call finds thousands of chunks.
     const names = new Set(await this.#dataDir.disk.list(this.#dataDir.ledgerPath).catch(unlessMissing));
-    for (const { path } of this.#ledger.filesAfter(after)) {
-      if (names.has(basename(path))) continue;
-      if ((await this.#newestSnapshot()) > after) return this.#requireChunks();
-      this.#fail(path, "removed");
-    }
+    const missing =
+      this.#forgottenAfter(after) ??
+      this.#ledger.filesAfter(after).find(({ path }) => !names.has(basename(path)))?.path;
+    if (missing === undefined) return this.#noteFirst();
+    if ((await this.#newestSnapshot()) > after) return this.#requireChunks();
+    this.#fail(missing, "removed");
+  }
+
+  /** The ledger takes a missing chunk for an archived one, and no longer lists it. */
+  #forgottenAfter(snapshot: number): string | undefined {
+    const first = this.#first;
+    return first && this.#ledger.firstSeqno > Math.max(first.seqno, snapshot + 1) ? first.path : undefined;
+  }
+
+  #noteFirst(): void {
+    const [file] = this.#ledger.filesAfter(0);
+    this.#first = file && { path: file.path, seqno: this.#ledger.firstSeqno };
   }
 
   async #newestSnapshot(): Promise<number> {
