@@ -25,8 +25,8 @@ export class OwnFiles {
   #keys: string | undefined;
   /** The chunk that this process has open. Some file systems keep only the inodes of open files. */
   #open: { readonly path: string; readonly ino: number } | undefined;
-  /** The first chunk when the chunks were last found right. */
-  #first: { readonly path: string; readonly seqno: number } | undefined;
+  /** The first entry when the chunks were last found right, if there was a chunk. */
+  #firstSeqno: number | undefined;
   #error: NodeError | undefined;
 
   constructor(dataDir: DataDir, ledger: Pick<FileLedger, "filesAfter" | "firstSeqno">) {
@@ -111,15 +111,19 @@ export class OwnFiles {
     this.#fail(missing, "removed");
   }
 
-  /** The ledger takes a missing chunk for an archived one, and no longer lists it. */
+  /**
+   * The ledger knows no snapshots. So it takes any missing chunk for an archived one, and begins
+   * after it from then on.
+   */
   #forgottenAfter(snapshot: number): string | undefined {
-    const first = this.#first;
-    return first && this.#ledger.firstSeqno > Math.max(first.seqno, snapshot + 1) ? first.path : undefined;
+    const last = this.#ledger.firstSeqno - 1;
+    if (this.#firstSeqno === undefined || last < this.#firstSeqno || last <= snapshot) return undefined;
+    return join(this.#paths.ledgerPath, `ledger_*-${last}.committed`);
   }
 
   #noteFirst(): void {
-    const [file] = this.#ledger.filesAfter(0);
-    this.#first = file && { path: file.path, seqno: this.#ledger.firstSeqno };
+    const hasChunk = this.#ledger.filesAfter(Number.POSITIVE_INFINITY).length > 0;
+    this.#firstSeqno = hasChunk ? this.#ledger.firstSeqno : undefined;
   }
 
   async #newestSnapshot(): Promise<number> {
