@@ -63,7 +63,7 @@ export class Laggards {
       const message =
         silent === undefined
           ? `${where} answers, but ${lag === undefined ? `lacks ${behind} entries` : lagText(lag)}. Look at its disk, its processor and its network.`
-          : `The primary hears nothing from ${missingText(silent)}. It lacks at least ${behind} entries. Start it again, or look at its network.`;
+          : `The primary hears nothing from ${missingText(silent)}. It ${lagText({ id, entries: behind, gainPerSecond: 0 }, true)}. Start it again, or look at its network.`;
       lines.push({ level: "warn", message, fields: { event: "lags", node: id, behind, silent: silent !== undefined } });
     }
     this.#nodes = lagging;

@@ -54,6 +54,6 @@ export function fits(version: TxId | undefined, condition: Condition): boolean {
 
 export function changed(key: string, condition = ""): RequestError {
   return condition === "absent"
-    ? conflict(`The record ${key} exists already. Leave out "?if=absent" to replace it.`)
+    ? conflict(`The record ${key} exists already. Leave out the condition "absent" to replace it.`)
     : conflict(`The record ${key} is no longer the one that transaction ${condition} has written. Read it again.`);
 }
