@@ -1,10 +1,8 @@
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { browser, focus, open, takeTour, useBrowser } from "./page.js";
+import { browser, focus, open, useBrowser } from "./page.js";
 
 useBrowser();
-
-test("the tour and all attacks work on a phone", () => takeTour(390));
 
 test("a pair that loses a node says so, and a waiting write commits later", async () => {
   const { page, complaints } = await open(1_440);

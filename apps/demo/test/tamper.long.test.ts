@@ -1,5 +1,5 @@
 /**
- * One flipped bit in each kind of frame between two real nodes. The long tests of the channel flip
+ * One flipped bit in each kind of frame between two real nodes. The deep tests of the channel flip
  * every bit; here the nodes must also recover, lose nothing, and show no record on the wire.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";

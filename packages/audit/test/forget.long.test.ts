@@ -2,8 +2,6 @@
 import { readFile } from "node:fs/promises";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { testDrawnLives } from "./drawn-lives.js";
-import { testDrawnShops } from "./drawn-shops.js";
 import { useServer } from "./server.js";
 
 const SHOP = `create table customers (id int primary key, name text); create table staff (id int primary key, name text);
@@ -74,9 +72,6 @@ describe("forgetting", () => {
     expect(await checked(audit)).toMatchObject(CLEAN);
     expect((await exported(audit)).isWhole).toBe(true);
   });
-
-  testDrawnLives(server, 2);
-  testDrawnShops(server, 2);
 
   test("erase refuses to guess, follows a new name of a kind, and respects a hold", async () => {
     const { app, open } = await newDatabase(SHOP);

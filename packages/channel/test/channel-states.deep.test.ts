@@ -1,7 +1,10 @@
 /** The largest searches among real channels, and those for attacks on their model. */
+import { describe, expect, it } from "vitest";
 import { exploreAll } from "./exploration/exploration-tests.js";
-import { CROSSING_LEAKS } from "./symbolic/scenarios.js";
+import { CROSSING, CROSSING_LEAKS, LEAKS, PARALLEL, running } from "./symbolic/scenarios.js";
+import { search } from "./symbolic/search.js";
 import { DEEP_SEARCHES, expectNoAttack } from "./symbolic/symbolic-tests.js";
+import { STILL_SAFE } from "./symbolic/variants.js";
 
 exploreAll([
   {
@@ -18,3 +21,12 @@ exploreAll([
 ]);
 
 expectNoAttack([{ scenario: CROSSING_LEAKS, statesMin: 14_311 }, ...DEEP_SEARCHES]);
+
+describe.each([
+  { version: 3, scenarios: [PARALLEL, CROSSING, LEAKS] },
+  { version: 2, scenarios: [PARALLEL, CROSSING, LEAKS].map((scenario) => running(scenario, "old")) },
+])("a weakened version $version", ({ scenarios }) => {
+  it.each(STILL_SAFE)("with $name still keeps every law", (protocol) => {
+    for (const scenario of scenarios) expect(search(protocol, scenario).attack?.trace).toBeUndefined();
+  });
+});

@@ -1,4 +1,4 @@
-/** Cuts and changes each message. `hostile.long.test.ts` changes many more bits. */
+/** Cuts and changes each message. `channel-flips.deep.test.ts` changes many more bits. */
 import { concatBytes } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { flip } from "./harness.js";

@@ -2,14 +2,13 @@
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, readdir } from "node:fs/promises";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { open } from "../src/index.js";
-import { cutPowerAtEachStep, expectCrowdLosesNothing, runCrowd } from "./processes/crowd.js";
+import { expectCrowdLosesNothing } from "./processes/crowd.js";
 import { testStrangers } from "./processes/holding.js";
-import { LINUX, WITH_POWER_CUTS } from "./processes/system.js";
-import { all, newFolder, opened } from "./support.js";
+import { LINUX } from "./processes/system.js";
+import { newFolder } from "./support.js";
 
 const IMPORT = `import { open } from ${JSON.stringify(new URL("../dist/index.js", import.meta.url))};`;
 const run = (...args: string[]) => promisify(execFile)(process.execPath, args, { maxBuffer: 1e9 });
@@ -53,31 +52,6 @@ test("a guest of a suspended holder gives up in time, and never takes the folder
 test("eight processes lose and double no write, while the holder is killed and suspended", { timeout: 600_000 }, () =>
   expectCrowdLosesNothing(LINUX),
 );
-
-test("eight processes lose no write and no checkpoint, if the power fails at any step of one", () =>
-  expectCrowdLosesNothing(WITH_POWER_CUTS, cutPowerAtEachStep));
-
-test("eight processes append each event once and leave no gap, while the holder is killed", async () => {
-  const worker = fileURLToPath(new URL("processes/appender.mjs", import.meta.url));
-  const { folder, steps, faults } = await runCrowd({ ...LINUX, worker }, async ({ untilHolder, replace }) => {
-    for (let kills = 0; kills < 8; kills++) await replace(await untilHolder());
-    await untilHolder();
-    return 8;
-  });
-  const ledger = await opened(folder);
-  const events = await all(ledger.events());
-  const byKey = new Map(events.map(({ key, txId, caller, value }) => [key, { key, txId, caller, count: value }]));
-  const confirmed = steps.filter(({ key }) => key !== undefined);
-  expect(confirmed.length).toBeGreaterThan(20);
-  expect(confirmed.map(({ key }) => byKey.get(key))).toEqual(confirmed);
-  expect(new Set(events.map(({ caller, value }) => `${caller} ${value}`)).size).toBe(events.length);
-  expect(await all(ledger.list())).toHaveLength(events.length);
-  for (const prefix of ["", "acme/"]) {
-    const numbers = events.flatMap(({ key }) => (key.slice(0, -10) === prefix ? Number(key.slice(-10)) : []));
-    expect(numbers).toEqual(numbers.map((_, at) => at + 1));
-  }
-  process.stdout.write(`${confirmed.length} confirmed events of ${events.length}, ${faults} kills\n`);
-});
 
 testStrangers(() => LINUX);
 

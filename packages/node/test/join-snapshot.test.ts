@@ -1,4 +1,4 @@
-/** A node that joins from a snapshot. `joining.long.test.ts` has more. */
+/** A node that joins from a snapshot. `joining.deep.test.ts` has more. */
 import { expect, it } from "vitest";
 import { recordsApp } from "../src/index.js";
 import { call, found, get, joined, put, verifyDirectory } from "./support.js";

@@ -1,5 +1,5 @@
 /**
- * Recovering a service from one node, when a majority is lost. `recovery.long.test.ts` has more.
+ * Recovering a service from one node, when a majority is lost. `recovery.deep.test.ts` has more.
  */
 import { createHash } from "node:crypto";
 import { mkdir, readFile, rename } from "node:fs/promises";

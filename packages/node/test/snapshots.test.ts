@@ -1,4 +1,4 @@
-/** The snapshots that a node takes for itself. `joining.long.test.ts` has more. */
+/** The snapshots that a node takes for itself. `joining.deep.test.ts` has more. */
 import { cp, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";

@@ -14,10 +14,10 @@ test(`the service survives a campaign with the seeds ${CAMPAIGN}`, () =>
   expectToPass(["packages/sim/dist/campaign/main.js", "--campaign", "--seeds", CAMPAIGN]));
 
 test(`the simulator's tests pass with SEALANE_SEED=${SEED}`, () => {
-  // The exploration takes no seed. The real client has more seeds in its deep file.
+  // The exploration takes no seed.
   const files = git("ls-files", "--full-name", ":/packages/sim/*.test.ts")
     .split("\n")
-    .filter((file) => file !== "" && !/(\.deep|(exploration|real-client)\.long)\.test\.ts$/.test(file))
+    .filter((file) => file !== "" && !/(\.deep|exploration\.long)\.test\.ts$/.test(file))
     .concat(
       ["real-client/real-client", "lease", "determinism"].map((name) => `packages/sim/test/${name}.deep.test.ts`),
     );

@@ -9,7 +9,7 @@ import { chromium } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
-import { makeRepository, ROOT, type Shell, sh, start } from "./machine.js";
+import { makeRepository, npmInstall, ROOT, type Shell, sh, start } from "./machine.js";
 import { ANY_PORT, followReadme, newUser, submit } from "./new-user.js";
 import { TOOLS, testUsersTools } from "./users-tools.js";
 
@@ -161,8 +161,8 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
     let project: Shell;
     beforeAll(async () => {
       project = await newUser(join(dir, "tools"));
-      // Among so many files npm can hang, because none of several threads wakes for a request.
-      await sh(`echo {} > package.json && UV_THREADPOOL_SIZE=1 npm install ${packed} ${TOOLS}`, project);
+      await writeFile(join(project.cwd, "package.json"), "{}");
+      await npmInstall(`${packed} ${TOOLS}`, project);
     }, TIMEOUT_MS);
     testUsersTools(() => project);
   });

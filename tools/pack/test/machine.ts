@@ -46,6 +46,11 @@ export async function sh(line: string, { env, ...shell }: Shell): Promise<string
   return stdout;
 }
 
+/** Among many files npm can hang, because none of several threads wakes for a request. */
+export function npmInstall(packages: string, shell: Shell): Promise<string> {
+  return sh(`UV_THREADPOOL_SIZE=1 npm install ${packages}`, shell);
+}
+
 /**
  * Starts a line that runs until the test ends.
  * @returns a function that waits for a match in its output.

@@ -1,16 +1,18 @@
-/**
- * What takes too long for CI: Next.js as a server of its own and with hot reloads, and all types.
- */
+/** The tools of users that take too long for CI: Next.js, and the compiler of TypeScript. */
 import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { freePorts } from "../../../packages/node/src/testing.js";
 import { packBuilt } from "./built-package.js";
-import { type Shell, sh } from "./machine.js";
+import { npmInstall, type Shell, sh } from "./machine.js";
 import { newUser } from "./new-user.js";
-import { NEXT_ENV, PRINTED, ROUTE, STRICT, serving, TOOLS, TYPED, writeFiles } from "./users-tools.js";
+import { folderIn, NEXT_ENV, PRINTED, ROUTE, STRICT, serving, TYPED, writeFiles } from "./users-tools.js";
 
+const TOOLS = [
+  "next@16.5.3 react@19.3.1 react-dom@19.3.1 typescript@5.9.3 @types/node@20.19.43",
+  "publint@0.3.25 @arethetypeswrong/cli@0.18.5",
+].join(" ");
 const dir = await mkdtemp(join(tmpdir(), "sealane-next-"));
 let project: Shell;
 let packed = "";
@@ -50,9 +52,17 @@ beforeAll(async () => {
     "app/layout.js": "export default ({ children }) => <html><body>{children}</body></html>;",
     "app/shown/page.js": FEE_PAGE,
   });
-  await sh(`npm install ${packed} ${TOOLS} publint@0.3.25 @arethetypeswrong/cli@0.18.5`, project);
+  await npmInstall(`${packed} ${TOOLS}`, project);
 });
 afterAll(() => rm(dir, { recursive: true, force: true }));
+
+test.each(["next dev", "next build && next start"])("without settings, %s serves the example", async (line) => {
+  await sh("rm -rf .next fees next.config.mjs", project);
+  onTestFinished(() => writeFiles(project.cwd, configWith()));
+  onTestFinished(() => rm(join(project.cwd, "ledger"), { recursive: true, force: true }));
+  const npx = line.replaceAll("next ", "npx next ");
+  expect(await (await serving(`${npx} --hostname 127.0.0.1 --port 0`, project))("example")).toBe(PRINTED);
+});
 
 test.each(["--turbopack", "--webpack"])("a standalone server of %s runs far from its project", async (bundler) => {
   await sh(`rm -rf .next fees && npx next build ${bundler}`, project);
@@ -100,6 +110,18 @@ test("after a hot reload the new handlers run, and git sees no key", async () =>
   const number = Number(/\d+$/.exec(await get("fee")));
   expect(await get("shown")).toContain(`fee 3, number ${number + 1}`);
   expect(await sh("git status --porcelain --untracked-files=all fees", project)).toBe("");
+});
+
+test.each([
+  ["node10", "commonjs", "main.ts"],
+  ["node16", "node16", "main.cts"],
+  ["node16", "node16", "main.mts"],
+  ["nodenext", "nodenext", "main.cts"],
+  ["bundler", "preserve", "main.mts"],
+])("TypeScript compiles it with the resolution %s, as %s from %s", async (resolution, module, file) => {
+  const shell = await folderIn(project, `typescript-${resolution}-${file}`, { [file]: TYPED });
+  await sh(`tsc --module ${module} --moduleResolution ${resolution} ${STRICT} --skipLibCheck ${file}`, shell);
+  expect(await sh(`node ${file.replace(/ts$/, "js")} 2>&1`, shell)).toBe(PRINTED);
 });
 
 test.each(["main.cts", "main.mts"])("the types that %s gets have no mistake of their own", async (file) => {

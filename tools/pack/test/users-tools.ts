@@ -5,11 +5,7 @@ import { expect, test } from "vitest";
 import { ROOT, type Shell, sh, start } from "./machine.js";
 
 /** Only these tests need them, so they are not among the dependencies of a clone. */
-export const NEXT = "next@16.5.3 react@19.3.1 react-dom@19.3.1";
-export const TOOLS = [
-  NEXT,
-  "esbuild@0.28.2 vite@8.3.8 vitest@4.1.12 jest@30.5.2 typescript@5.9.3 @types/node@20.19.43",
-].join(" ");
+export const TOOLS = "esbuild@0.28.2 vite@8.3.8 vitest@4.1.12 jest@30.5.2";
 
 const readme = await readFile(join(ROOT, "README.md"), "utf8");
 export const EXAMPLE = /```js\n(.*?)```/s.exec(readme)[1];
@@ -71,15 +67,16 @@ export async function serving(line: string, shell: Shell) {
   return async (route: string) => (await fetch(`${url}/${route}`)).text();
 }
 
+/** Each tool works in a folder of its own, and finds the packages above it. */
+export async function folderIn(project: Shell, name: string, files: Readonly<Record<string, string>>): Promise<Shell> {
+  const cwd = join(project.cwd, name);
+  await writeFiles(cwd, { "package.json": "{}", ...files });
+  return { cwd, env: { ...project.env, PATH: `${project.cwd}/node_modules/.bin:${project.env.PATH}` } };
+}
+
 /** @param installed - A project with `sealane` and `TOOLS`. */
 export function testUsersTools(installed: () => Shell): void {
-  /** Each tool works in a folder of its own, and finds the packages above it. */
-  async function folder(name: string, files: Readonly<Record<string, string>>): Promise<Shell> {
-    const project = installed();
-    const cwd = join(project.cwd, name);
-    await writeFiles(cwd, { "package.json": "{}", ...files });
-    return { cwd, env: { ...project.env, PATH: `${project.cwd}/node_modules/.bin:${project.env.PATH}` } };
-  }
+  const folder = (name: string, files: Readonly<Record<string, string>>) => folderIn(installed(), name, files);
 
   /** Runs a bundle where it finds no package. */
   async function runAlone(shell: Shell, out: string, file: string): Promise<string> {
@@ -158,19 +155,6 @@ export function testUsersTools(installed: () => Shell): void {
     expect(await sh("vitest run --config faked.mjs", shell)).toMatch(/Tests +3 passed \(3\)/);
   });
 
-  test.each([
-    ["node10", "commonjs", "main.ts"],
-    ["node16", "node16", "main.cts"],
-    ["node16", "node16", "main.mts"],
-    ["nodenext", "nodenext", "main.cts"],
-    ["bundler", "preserve", "main.mts"],
-  ])("TypeScript compiles it with the resolution %s, as %s from %s", async (resolution, module, file) => {
-    const shell = await folder(`typescript-${resolution}-${file}`, { [file]: TYPED });
-    // The deep run also checks the package's own types.
-    await sh(`tsc --module ${module} --moduleResolution ${resolution} ${STRICT} --skipLibCheck ${file}`, shell);
-    expect(await sh(`node ${file.replace(/ts$/, "js")} 2>&1`, shell)).toBe(PRINTED);
-  });
-
   test("a program that has both forms gets one ledger, and can tell its errors apart", async () => {
     const program = `
       import { createRequire } from "node:module";
@@ -185,12 +169,5 @@ export function testUsersTools(installed: () => Shell): void {
     expect(await sh("node both.mjs 2>&1", shell)).toBe("1 no-ledger true\n");
     // Only without `require` of modules are there two copies.
     expect(await sh("node --no-experimental-require-module both.mjs 2>&1", shell)).toBe("1 no-ledger false\n");
-  });
-
-  test.each(["next dev", "next build && next start"])("Next.js serves it with %s", async (line) => {
-    const project = installed();
-    await writeFiles(project.cwd, { "app/example/route.js": ROUTE });
-    const npx = line.replaceAll("next ", "npx next ");
-    expect(await (await serving(`${npx} --hostname 127.0.0.1 --port 0`, project))("example")).toBe(PRINTED);
   });
 }

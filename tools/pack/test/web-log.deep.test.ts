@@ -8,7 +8,7 @@ import { chromium } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { freePorts } from "../../../packages/node/src/testing.js";
 import { packBuilt } from "./built-package.js";
-import { ROOT, sh } from "./machine.js";
+import { npmInstall, ROOT, sh } from "./machine.js";
 import { newUser } from "./new-user.js";
 import { NEXT_ENV, serving, writeFiles } from "./users-tools.js";
 
@@ -40,7 +40,8 @@ test("its standalone server logs, shows one user's events, and gives a report th
   await cp(EXAMPLE, project.cwd, { recursive: true });
   await writeFiles(project.cwd, { "earlier.mjs": EARLIER });
   const [ledger, cwd, report] = ["ledger", "server", "report.html"].map((name) => join(dir, name));
-  await sh(`npm install ${await packBuilt(join(dir, "package"))} && node earlier.mjs ${ledger}`, project);
+  await npmInstall(await packBuilt(join(dir, "package")), project);
+  await sh(`node earlier.mjs ${ledger}`, project);
   await sh("npm run build && cp -r .next/static .next/standalone/.next/", project);
   await cp(join(project.cwd, ".next/standalone"), cwd, { recursive: true, verbatimSymlinks: true });
   expect(await sh("find . -name '*.private.*' -o -name service.pem", { cwd })).toBe("");

@@ -1,13 +1,13 @@
 /**
  * Searches for attacks on the protocol in larger scenarios, and on broken variants. Each of these
- * must have the planted attack, or none if something else still protects the law.
+ * must have the planted attack.
  */
 import { describe, expect, it } from "vitest";
 import { PROTOCOL } from "./protocol.js";
 import { breaking, CROSSING, LEAKS, PARALLEL, running, TRIANGLE, UPGRADE, UPGRADE_CROSSING } from "./scenarios.js";
 import { search } from "./search.js";
 import { expectNoAttack } from "./symbolic-tests.js";
-import { EARLY_SWITCH, STILL_SAFE, WEAKENED, type Weakened } from "./variants.js";
+import { EARLY_SWITCH, WEAKENED, type Weakened } from "./variants.js";
 import type { Scenario } from "./world.js";
 
 const OF_VERSION_3 = [PARALLEL, CROSSING, LEAKS];
@@ -43,10 +43,6 @@ describe.each([
     const trace = firstAttack(protocol, scenarios);
     expect(trace, `no attack found on: ${protocol.name}`).toContain(`(${protocol.breaks}):`);
     expect(trace).toMatch(/^attack on .*\n( {2}\d+\. .*\n)+ {2}=> /);
-  });
-
-  it.each(STILL_SAFE)("with $name still keeps every law", (protocol) => {
-    for (const scenario of scenarios) expect(search(protocol, scenario).attack?.trace).toBeUndefined();
   });
 });
 

@@ -1,3 +1,39 @@
-import { testClients } from "./client-tests.js";
+/** Many simulated runs with the real client. */
+import { expect, test } from "vitest";
+import { seeds } from "../support.js";
+import { simulateClients } from "./simulate-clients.js";
+import { simulateGathering } from "./simulate-gathering.js";
+import { simulateOrder } from "./simulate-order.js";
 
-testClients({ single: 25, gathered: 60 });
+const RUNS = { single: 25, gathered: 60 };
+
+test.each(seeds(RUNS.single))("the real client's writes run once and its answers are true: seed %i", async (seed) => {
+  const { violation } = await simulateClients(seed);
+  expect(violation?.message).toBeUndefined();
+});
+
+test("each gathered call runs once, and gets its own answer", async () => {
+  let shared = 0;
+  for (const seed of seeds(RUNS.gathered)) {
+    const { report, answers } = await simulateGathering(seed);
+    expect(report.violation, `seed ${seed}`).toBeUndefined();
+    shared += answers.length - new Set(answers.map(({ txId }) => txId)).size;
+  }
+  expect(shared).toBeGreaterThan(20 * RUNS.gathered);
+});
+
+test("one client's writes of a record take effect in the order of its calls", async () => {
+  const all = [];
+  for (const seed of seeds(RUNS.gathered)) {
+    const { report, ends } = await simulateOrder(seed);
+    expect(report.violation, `seed ${seed}`).toBeUndefined();
+    all.push(...ends);
+  }
+  expect(all.filter((end) => end === "ok").length).toBeGreaterThan(10 * RUNS.gathered);
+  expect(all).toEqual(expect.arrayContaining(["undecided", "aborted", "overloaded"]));
+});
+
+test("a run with the real client repeats with its seed", async () => {
+  const run = () => simulateClients(1, 3_000);
+  expect(await run()).toEqual(await run());
+});

@@ -79,7 +79,7 @@ export const PROGRAMS = {
   "systemd-analyze": { debian: ["systemd"] },
   // The system must also let this user make namespaces. A container needs `--privileged` for that.
   unshare: { debian: ["util-linux"], probe: ["--map-root-user", "--net", "--mount", "true"] },
-  weed: { conda: "seaweedfs" },
+  weed: { conda: "seaweedfs", isDeep: true },
   wine: { debian: ["wine", "wine64"], isDeep: true },
 };
 

@@ -26,7 +26,7 @@ const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.
  */
 const NO_AUTHORITIES = { NODE_EXTRA_CA_CERTS: "", DOWNLOAD_CA_CERTS: process.env.NODE_EXTRA_CA_CERTS ?? "" };
 /** A quick test needs only Node.js. It finds no other program, also on a machine that has one. */
-const ENV = { quick: { ...NO_AUTHORITIES, PATH: here("./no-programs") }, long: NO_AUTHORITIES, deep: {} };
+const ENV = { quick: { ...NO_AUTHORITIES, PATH: here("./no-programs") }, long: NO_AUTHORITIES, deep: NO_AUTHORITIES };
 
 /**
  * The settings of one tier.

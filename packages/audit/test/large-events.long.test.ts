@@ -1,13 +1,9 @@
-/** The work of the database is bounded, whatever its statistics say. */
 import { expect, test } from "vitest";
 import { queryAlone } from "../src/database.js";
 import { storedAt } from "../src/stored.js";
-import { expectBoundedPlans } from "./plans.js";
 import { useServer } from "./server.js";
 
 const server = useServer();
-
-test("each command reads a bounded number of buffers without statistics", () => expectBoundedPlans(server, 600));
 
 test("large events are read a few at a time, and keep their places among small ones", async () => {
   const { app, owner, open } = await server.newDatabase("create table files (id int primary key, content text)");
