@@ -13,7 +13,7 @@ import { auditApp } from "../src/app.js";
 import { type Audit, type AuditOptions, attach } from "../src/index.js";
 import { apiKey, fileOf, readFile, users } from "./log.js";
 
-const database = new PGlite();
+const database = await PGlite.create();
 const tables = { invoices: { person: "customer", omit: ["pin"] } };
 let cluster: Awaited<ReturnType<typeof startCluster>>;
 let options: AuditOptions;

@@ -15,7 +15,8 @@ import { apiKey, fileOf, readFile, users } from "./log.js";
 
 test("the first row is proven after a new key, a replaced node and a recovery", { timeout: 120_000 }, async () => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-audit-"));
-  const database = new PGlite();
+  // Its start blocks this process for seconds, so no request to a node may be under way.
+  const database = await PGlite.create();
   const cluster = await startCluster({ app: auditApp, nodes: 1, users, dir });
   let [node] = cluster.nodes;
   onTestFinished(async () => {

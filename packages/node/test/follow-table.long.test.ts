@@ -10,7 +10,7 @@ import { authenticated, changes, defineApp, write } from "../src/index.js";
 import { clientOf } from "./follow-world.js";
 import { found, sharedByTests } from "./support.js";
 
-const database = new PGlite();
+const database = await PGlite.create();
 afterAll(() => database.close());
 const shared = sharedByTests(found);
 
