@@ -1,6 +1,7 @@
 /**
- * One flipped bit in each kind of frame between two real nodes. The deep tests of the channel flip
- * every bit; here the nodes must also recover, lose nothing, and show no record on the wire.
+ * One flipped bit in each kind of frame between two real nodes. The deep tests of the channel
+ * change every byte. Here the nodes must also recover, lose nothing, and show no record on the
+ * wire.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import {

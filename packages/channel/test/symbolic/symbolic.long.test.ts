@@ -1,5 +1,5 @@
 /**
- * Searches for attacks on the protocol in larger scenarios, and on broken variants. Each of these
+ * Searches for attacks on the protocol in larger scenarios, and on broken variants. Each variant
  * must have the planted attack.
  */
 import { describe, expect, it } from "vitest";
