@@ -4,8 +4,9 @@
  * tools, and unlike this client by itself, it follows `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`.
  */
 import { createHash } from "node:crypto";
-import { IncomingMessage } from "node:http";
-import { checkServerIdentity, type PeerCertificate } from "node:tls";
+import { type ClientRequest, IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
+import { checkServerIdentity, type PeerCertificate, TLSSocket } from "node:tls";
 import { S3Client } from "@aws-sdk/client-s3";
 import { HttpProxyAgent } from "http-proxy-agent";
 import { HttpsProxyAgent } from "https-proxy-agent";
@@ -95,17 +96,35 @@ function addMd5({ headers, body }: Request): void {
 /** The package does not export the class of its handlers, but each client makes one. */
 function handlerFor(proxy: URL | undefined): Handler {
   const agents = proxy && {
-    httpAgent: new HttpProxyAgent(proxy, { keepAlive: true }),
+    httpAgent: new PlainAgent(proxy, { keepAlive: true }),
     httpsAgent: new TunnelAgent(proxy, { keepAlive: true }),
   };
   const requestHandler = { connectionTimeout: CONNECT_MS_MAX, socketTimeout: SILENT_MS_MAX, ...agents };
   return new S3Client({ region: REGION_DEFAULT, requestHandler }).config.requestHandler;
 }
 
+class PlainAgent extends HttpProxyAgent<string> {
+  override async connect(...[request, options]: Parameters<HttpProxyAgent<string>["connect"]>): Promise<Socket> {
+    return showAsConnecting(await super.connect(request, options), request);
+  }
+}
+
 /** For a store at an IP address, the library would expect a certificate for "localhost". */
 class TunnelAgent extends HttpsProxyAgent<string> {
-  override connect(...[request, options]: Parameters<HttpsProxyAgent<string>["connect"]>) {
+  override async connect(...[request, options]: Parameters<HttpsProxyAgent<string>["connect"]>): Promise<Socket> {
     const check = (_: string, certificate: PeerCertificate) => checkServerIdentity(options.host ?? "", certificate);
-    return super.connect(request, options.secureEndpoint ? { ...options, checkServerIdentity: check } : options);
+    const checked = options.secureEndpoint ? { ...options, checkServerIdentity: check } : options;
+    return showAsConnecting(await super.connect(request, checked), request);
   }
+}
+
+/**
+ * Node.js 24.24 drops a socket that has unread bytes when a request gets it, unless it is still
+ * connecting. The agents hand over a new socket in the middle of its TLS handshake, so the answer
+ * of a quick server would end the request.
+ */
+function showAsConnecting(socket: Socket, request: ClientRequest): Socket {
+  if (!(socket instanceof TLSSocket) || socket.connecting || request.destroyed) return socket;
+  request.prependOnceListener("socket", () => Object.assign(socket, { connecting: false }));
+  return Object.assign(socket, { connecting: true });
 }
