@@ -133,7 +133,9 @@ export async function checkSnapshots(node: RunningNode, names: string[], service
     expect(`${body}`).not.toContain(BAIT);
     if (status !== 200) continue;
     const options = { suite, serviceCertificates: services, take: takeNothing };
-    await expect(verifySnapshotFile(parseSnapshotName(name), body, options)).resolves.toBeDefined();
+    // A bare error would pass for a refusal. `resolves` would keep each node until the test ends.
+    const fail = (error) => expect.fail(`${name} is no snapshot of the service: ${error.message}`);
+    expect(await verifySnapshotFile(parseSnapshotName(name), body, options).catch(fail)).toBeDefined();
     sent++;
   }
   return sent;
