@@ -1,7 +1,6 @@
 /** Backups to a real S3 server. The tests need `weed`, the program of SeaweedFS. */
 
-import { execFileSync } from "node:child_process";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,7 +9,7 @@ import { startNode } from "@sealane/node";
 import { freePorts } from "@sealane/node/testing";
 import { openStore } from "@sealane/operate/store";
 import { need } from "@sealane/tidy/programs";
-import { breakDownloads, forward, serve, startProxy, startWeed, type Weed } from "@sealane/tidy/s3";
+import { breakDownloads, forward, makeCertificate, serve, startProxy, startWeed, type Weed } from "@sealane/tidy/s3";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { run } from "../src/cli.js";
 import { sealane } from "./command.js";
@@ -120,19 +119,14 @@ describe("with SeaweedFS", () => {
   });
 
   test("reaches a store with TLS through HTTPS_PROXY, which has no scheme", async () => {
-    const make = "req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=store -addext";
-    execFileSync("openssl", [...make.split(" "), "subjectAltName=IP:127.0.0.1"], { cwd: dir, stdio: "ignore" });
-    const tls = createServer({
-      key: await readFile(join(dir, "key.pem")),
-      cert: await readFile(join(dir, "cert.pem")),
-    });
-    const store = await serve((from, to) => forward(weed.endpoint, from, to), tls);
+    const { path, ...tls } = await makeCertificate(dir);
+    const store = await serve((from, to) => forward(weed.endpoint, from, to), createServer(tls));
     const { host, seen } = await startProxy(weed.endpoint);
     const env = {
       ...weed.settings,
       AWS_ENDPOINT_URL: `https://${store.host}`,
       HTTPS_PROXY: `ada:p%40ss@${host}`,
-      NODE_EXTRA_CA_CERTS: join(dir, "cert.pem"),
+      NODE_EXTRA_CA_CERTS: path,
     };
     const done = await sealane(["backup", "s3://backups/tls", "--data-dir", data], { env });
     expect(done).toMatchObject({ code: 0, stderr: "" });

@@ -3,22 +3,20 @@
  * and 24.16 does not. So run the tests on a late Node.js 24 if you change the agents.
  */
 import { execFile } from "node:child_process";
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { program } from "@sealane/tidy/programs";
-import { serve, startProxy } from "@sealane/tidy/s3";
+import { makeCertificate, serve, startProxy } from "@sealane/tidy/s3";
 import { afterAll, expect, test } from "vitest";
 
 const run = promisify(execFile);
 const dir = await mkdtemp(join(tmpdir(), "sealane-s3-proxy-"));
 afterAll(() => rm(dir, { recursive: true, force: true }));
 
-const make = "req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=store -addext";
-await run(program("openssl"), [...make.split(" "), "subjectAltName=IP:127.0.0.1"], { cwd: dir });
-const TLS = { key: await readFile(join(dir, "key.pem")), cert: await readFile(join(dir, "cert.pem")) };
+const { path: CERTIFICATE, ...TLS } = await makeCertificate(dir);
 
 /** As on a busy machine, the program gets no processor just after it has begun a handshake. */
 const READER = `
@@ -34,7 +32,7 @@ const READER = `
 
 const answer = (from, to) => to.end(/backups\/(\w+)/.exec(from.url)[1]);
 
-async function read(settings, trusted = join(dir, "cert.pem")) {
+async function read(settings, trusted = CERTIFICATE) {
   const env = {
     AWS_EC2_METADATA_DISABLED: "true",
     AWS_REGION: "here",

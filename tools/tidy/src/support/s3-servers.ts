@@ -1,8 +1,8 @@
 /** A real S3 server, a proxy, and a way to the server that breaks. All listen on loopback. */
 
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type RequestListener, request, type ServerResponse } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { tmpdir } from "node:os";
@@ -89,6 +89,14 @@ export async function startWeed(freePorts: (count: number) => Promise<number[]>)
     vi.unstubAllEnvs();
   }
   return running;
+}
+
+/** Makes a self-signed certificate for loopback in `dir`. A client must trust the file `path`. */
+export async function makeCertificate(dir: string): Promise<{ key: Buffer; cert: Buffer; path: string }> {
+  const make = "req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -subj /CN=store -addext";
+  execFileSync(program("openssl"), [...make.split(" "), "subjectAltName=IP:127.0.0.1"], { cwd: dir, stdio: "pipe" });
+  const path = join(dir, "cert.pem");
+  return { key: await readFile(join(dir, "key.pem")), cert: await readFile(path), path };
 }
 
 /** Serves until the test ends. */
