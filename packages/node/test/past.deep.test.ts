@@ -115,13 +115,15 @@ describe("a node that joins from a snapshot", () => {
     const first = await started(dir);
     const second = await joined(first, OPTIONS);
     const last = Number(/-(\d+)\.committed$/.exec(damaged)[1]);
-    await until(() => holdingOf(first, second.node.nodeId)?.first === last + 1);
+    await until(() => holdingOf(second)?.first === last + 1);
 
     // The other node has the entry, and this one makes the proof.
     await expectProven(second, "deed");
     expect((await call(second.node, "GET", `/tx/${deed}/receipt`)).status).toBe(200);
     const ballot = signedBy(await memberKey(first), { type: "remove-node", nodeId: first.node.nodeId }, first);
-    expect((await call(first.node, "POST", "/governance/ballots", ballot)).body.error).toMatchObject({
+    // The primary hands over when it finds its damage, so a ballot may meet an election.
+    const vote = async () => (await call(first.node, "POST", "/governance/ballots", ballot)).body.error;
+    await expect.poll(vote).toMatchObject({
       retryable: true,
       message: expect.stringContaining(`Only this node holds the entries 1 to ${last}`),
     });
