@@ -101,7 +101,12 @@ test.each(FAULTS)("a page file that is %s is built again, and the node says so",
 async function withDamagedChunk(share) {
   const folder = await fill(await fill(await newFolder(), 1), 2);
   const chunk = join(folder, "ledger", (await readdir(join(folder, "ledger"))).sort()[0]);
-  await overwrite(chunk, Math.floor(share * (await stat(chunk)).size), Buffer.alloc(8));
+  const bytes = await readFile(chunk);
+  let at = Math.floor(share * bytes.length);
+  // An entry's length and its other numbers have zero bytes. Zeros there would change nothing, or
+  // stop a start before it has read any entry.
+  while (bytes.subarray(at - 32, at + 40).includes(0)) at++;
+  await overwrite(chunk, at, Buffer.alloc(8));
   return folder;
 }
 
