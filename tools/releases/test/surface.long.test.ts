@@ -14,8 +14,8 @@ const surface = openSurface(REPOSITORY);
 const breaksByVersion = await findBreaks(TODAY, surface);
 const guide = readFileSync(path.join(REPOSITORY, "docs/upgrading.md"), "utf8");
 
-test("the first four releases are recorded", () => {
-  expect([...breaksByVersion.keys()].slice(0, 4)).toEqual(["0.1.0", "0.2.0", "0.3.0", "0.4.0"]);
+test("the first five releases are recorded", () => {
+  expect([...breaksByVersion.keys()].slice(0, 5)).toEqual(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"]);
 });
 
 test("the core stays small", () => {

@@ -1,0 +1,2 @@
+export { registerApp } from "./app.js";
+export { type Deed, deedBytes, verifyDeed } from "./deed.js";

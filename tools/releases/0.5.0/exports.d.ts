@@ -1,0 +1,12707 @@
+import * as $sealanewireinternal from "@sealane/wire/internal";
+import * as $nodecrypto from "node:crypto";
+import * as $nodefs from "node:fs";
+import * as $nodefspromises from "node:fs/promises";
+import * as $nodehttp from "node:http";
+import * as $nodenet from "node:net";
+import * as $vite from "vite";
+import * as $zod from "zod";
+declare namespace sealane_vite {
+  export {
+    sealane,
+    type Development,
+    type SealaneOptions,
+  };
+}
+export { sealane_vite as "sealane/vite" };
+declare namespace _sealane_console {
+  export {
+    ConsoleError,
+    pageFile,
+    startConsole,
+    type ConsoleErrorCode,
+    type ConsoleOptions,
+    type Credentials,
+    type RunningConsole,
+    type views,
+  };
+}
+export { _sealane_console as "@sealane/console" };
+declare namespace _sealane_console_wording {
+  export {
+    NEW_SERVICE_KEY,
+    ballotId,
+    changeText,
+    consortiumLines,
+    countingVotes,
+    curveOf,
+    effectLines,
+    endingCertificate,
+    idOf,
+    isCurrentService,
+    memberId,
+    memberNames,
+    missingVotes,
+    moreMembers,
+    openNow,
+    serviceIdOf,
+  };
+}
+export { _sealane_console_wording as "@sealane/console/wording" };
+declare namespace create_sealane {
+  export {
+    ProjectError,
+    findSealane,
+    makeProject,
+    nextSteps,
+  };
+}
+export { create_sealane as "create-sealane" };
+declare namespace _sealane_attestation {
+  export {
+    AttestationError,
+    POLICY_TABLES,
+    Quote,
+    QuoteFormat,
+    VIRTUAL_MEASUREMENT,
+    allowancesOf,
+    checkClaims,
+    demand,
+    describeTcb,
+    isAtLeast,
+    knownWeakness,
+    missingRemedies,
+    nodeIdOf,
+    parsePolicy,
+    parseQuote,
+    policyOf,
+    processorOfRemedy,
+    productOf,
+    quoteOfAnswer,
+    readEndorsements,
+    readPolicy,
+    remediesOf,
+    remedyRow,
+    requestQuote,
+    tableRow,
+    type Allowance,
+    type AttestationErrorCode,
+    type Claims,
+    type Demand,
+    type Policy,
+    type Product,
+    type QuoteVerifier,
+    type RequestOptions,
+    type SnpClaims,
+    type TsmFiles,
+    type VirtualClaims,
+    type WrittenPolicy,
+    unverifiedClaims,
+    validFromMs,
+    verifyQuote,
+    verifyReport,
+    verifyVirtualQuote,
+    virtualQuote,
+    warningsOf,
+  };
+}
+export { _sealane_attestation as "@sealane/attestation" };
+declare namespace _sealane_attestation_policy {
+  export {
+    AttestationError,
+    MODE_TABLE,
+    POLICY_TABLES,
+    Quote,
+    QuoteFormat,
+    VIRTUAL_MEASUREMENT,
+    allowancesOf,
+    checkClaims,
+    describeTcb,
+    isAtLeast,
+    knownWeakness,
+    missingRemedies,
+    nodeIdOf,
+    parsePolicy,
+    parseQuote,
+    policyOf,
+    processorOfRemedy,
+    productOf,
+    quoteOfAnswer,
+    readPolicy,
+    remediesOf,
+    remedyRow,
+    tableRow,
+    type Allowance,
+    type AttestationErrorCode,
+    type Claims,
+    type Policy,
+    type Product,
+    type QuoteVerifier,
+    type SnpClaims,
+    type VirtualClaims,
+    type WrittenPolicy,
+    verifyVirtualQuote,
+    virtualQuote,
+    warningsOf,
+  };
+}
+export { _sealane_attestation_policy as "@sealane/attestation/policy" };
+declare namespace _sealane_attestation_testing {
+  export {
+    madeUpAmd,
+    type MachineOptions,
+    type MadeUpAmd,
+    type MadeUpMachine,
+  };
+}
+export { _sealane_attestation_testing as "@sealane/attestation/testing" };
+declare namespace _sealane_audit {
+  export {
+    Audit,
+    AuditError,
+    attach,
+    attachSql,
+    type Acknowledgeable,
+    type AuditErrorCode,
+    type AuditEvent,
+    type AuditOptions,
+    type AuditSettings,
+    type CheckOptions,
+    type Database,
+    type DryRun,
+    type EmbeddedAuditOptions,
+    type EraseOptions,
+    type Erasure,
+    type ExpireOptions,
+    type Expiry,
+    type ExpiryReport,
+    type ExportOptions,
+    type Finding,
+    type HistoryEvent,
+    type Hold,
+    type Key,
+    type Left,
+    type Note,
+    type ReleaseOptions,
+    type Report$2 as Report,
+    type Restored,
+    type Status,
+    type TableCount,
+    type TableStatus,
+    type Undone,
+    type Watched,
+  };
+}
+export { _sealane_audit as "@sealane/audit" };
+declare namespace _sealane_audit_app {
+  export {
+    auditApp as default,
+    auditApp,
+    auditEndpoints,
+  };
+}
+export { _sealane_audit_app as "@sealane/audit/app" };
+declare namespace _sealane_channel {
+  export {
+    Channel,
+    DEFAULT_LIMITS,
+    FAILED_OPENS_MAX,
+    RECORDS_MAX,
+    type ChannelErrorCode,
+    type ChannelLimits,
+    type ChannelOptions,
+    type ChannelOutput,
+    type ChannelSelf,
+    type ChannelStateName,
+    type ChannelTrust,
+    type ChannelVersionNumber,
+    type ExchangeStep,
+    type FrameVerdict,
+    type HandshakeErrorCode,
+    type OpenedRecord,
+    type RecordErrorCode,
+    type TimeoutCode,
+  };
+}
+export { _sealane_channel as "@sealane/channel" };
+declare namespace _sealane_channel_tcp {
+  export {
+    ConnectionError,
+    MESSAGE_BYTES_MAX,
+    connect,
+    createCredentials,
+    listen,
+    type ConnectOptions,
+    type Connection,
+    type ConnectionErrorCode,
+    type ConnectionEvent,
+    type ConnectionOptions,
+    type CredentialParts,
+    type Credentials$2 as Credentials,
+    type ListenOptions,
+    type Listener,
+    type Message,
+    type Peer,
+    type Pem,
+  };
+}
+export { _sealane_channel_tcp as "@sealane/channel/tcp" };
+declare namespace _sealane_channel_v1 {
+  export {
+    ChannelV1,
+  };
+}
+export { _sealane_channel_v1 as "@sealane/channel/v1" };
+declare namespace _sealane_client {
+  export {
+    ATTEMPT_TIMEOUT_MS_DEFAULT,
+    Auditor,
+    BACKOFF_MS_MAX,
+    BACKOFF_MS_MIN,
+    ClientError,
+    ContradictionError,
+    Decimal,
+    Proofs,
+    TIMEOUT_MS_DEFAULT,
+    URLS_MAX,
+    connect$2 as connect,
+    createClient,
+    isRecordKey,
+    migrationOf,
+    type AppendOptions,
+    type AppendedEvent,
+    type ApplicationClient,
+    type At,
+    type AtOptions,
+    type AuditorOptions,
+    type BatchRecord,
+    type CallOptions,
+    type CallRequest,
+    type ChangesOptions,
+    type Client,
+    type ClientCertificate,
+    type ClientErrorCode,
+    type ClientErrorDetails,
+    type ClientOptions,
+    type Clock,
+    type ConnectOptions$2 as ConnectOptions,
+    type EventsOptions,
+    type ExportOptions$2 as ExportOptions,
+    type ExportPage,
+    type Fetch,
+    type FetchAnswer,
+    type FetchInit,
+    type GetOptions,
+    type ListOptions,
+    type NamedCaller,
+    type ProofRequest,
+    type ProvingClient,
+    type PutAnswer,
+    type PutManyOptions,
+    type PutManyResult,
+    type PutOptions,
+    type RangeOptions,
+    type ReceiptChecks,
+    type ReceiptForm,
+    type ReceiptOptions,
+    type RecordChange,
+    type RecordsChange,
+    type RecordsClient,
+    type RemoveOptions,
+    type ReportOptions,
+    type RequestTo,
+    type StateOptions,
+    type Subject,
+    type TrustOptions,
+    type VerifiedProof,
+    type VerifiedReceipt,
+  };
+}
+export { _sealane_client as "@sealane/client" };
+declare namespace _sealane_client_auditor {
+  export {
+    Auditor,
+    ContradictionError,
+    type AuditorOptions,
+    type ConfirmOptions,
+    type ConfirmedReceipt,
+    type ConsistencyFacts,
+    type ContradictionCode,
+    type VerifiedConsistency,
+  };
+}
+export { _sealane_client_auditor as "@sealane/client/auditor" };
+declare namespace _sealane_client_follow {
+  export {
+    ContradictionError,
+    DeliveryError,
+    followToTable,
+    followToWebhook,
+    type CursorStore,
+    type Database$2 as Database,
+    type DeliveryErrorCode,
+    type FollowOptions,
+    type FollowedTransaction,
+    type TableOptions,
+    type WebhookOptions,
+  };
+}
+export { _sealane_client_follow as "@sealane/client/follow" };
+declare namespace _sealane_client_platform {
+  export {
+    ClientError,
+    ServiceClient,
+    TIMEOUT_MS_DEFAULT,
+    type Platform,
+    type Socket,
+    type SocketHandlers,
+  };
+}
+export { _sealane_client_platform as "@sealane/client/platform" };
+declare namespace _sealane_client_proofs {
+  export {
+    Proofs,
+    type At,
+    type AtOptions,
+    type ConfirmOptions$2 as ConfirmOptions,
+    type Demands,
+    type ExportFacts,
+    type ExportOptions$2 as ExportOptions,
+    type ExportPage,
+    type ProofFacts,
+    type ProofsOptions,
+    type ProvenChange,
+    type StateFacts,
+    type StateOptions,
+    type Subject,
+    type TimedChange,
+    type VerifiedProof,
+  };
+}
+export { _sealane_client_proofs as "@sealane/client/proofs" };
+declare namespace _sealane_consensus {
+  export {
+    LogReplay,
+    RECOMMENDED_OPTIONS,
+    Replica,
+    reachOf,
+    replayLog,
+    type Configuration,
+    type Durability,
+    type Entry,
+    type HardState,
+    type Input,
+    type LeasePromise,
+    type Output,
+    type OwnRetirement,
+    type PeerState,
+    type ReadRefusal,
+    type ReplayOptions,
+    type ReplicaOptions,
+    type RestoredState,
+    type RetirementPhase,
+    type Role,
+    type SecondEntry,
+    type TransferOutcome,
+    type TxStatus,
+    type ViewStart,
+  };
+}
+export { _sealane_consensus as "@sealane/consensus" };
+declare namespace _sealane_crypto {
+  export {
+    AEAD_KEY_BYTES,
+    AEAD_NONCE_BYTES_MAX,
+    AEAD_NONCE_BYTES_MIN,
+    AEAD_TAG_BYTES,
+    CERTIFICATE_BYTES_MAX,
+    CertificateError,
+    CryptoError,
+    DerReader,
+    EndorsementCache,
+    RANDOM_BYTES_MAX,
+    WRAPPED_SECRET_BYTES_MAX,
+    createSelfSigned,
+    createServiceIdentity,
+    endorse,
+    endorseService,
+    nobleSuite,
+    parseCertificate,
+    pemDecode,
+    pemEncode,
+    readCertificate,
+    signatureFromDer,
+    signatureToDer,
+    spkiHash,
+    type AeadKey,
+    type AuthorityReference,
+    type Certificate,
+    type CertificateErrorCode,
+    type CertificateExtension,
+    type CertificateFields,
+    type CertificateTimes,
+    type CryptoErrorCode,
+    type CryptoSuite,
+    type Curve,
+    type EndorseOptions,
+    type EndorsementOptions,
+    type HashName,
+    type HashStream,
+    type KeyPair,
+    type KeyUsageName,
+    type KeyWrapping,
+    type MlKem,
+    type OpeningStream,
+    type PrivateKey,
+    type PublicJwk,
+    type PublicKey,
+    type SealedBytes,
+    type SealingStream,
+    type ServiceIdentity,
+    type ServiceOptions,
+    type SubjectOptions,
+    type TokenSignatures,
+    type VerifiedPair,
+    type WrappingKeyPair,
+    verifyEndorsement,
+    withRandom,
+  };
+}
+export { _sealane_crypto as "@sealane/crypto" };
+declare namespace _sealane_crypto_native {
+  export {
+    nativeKeyWrapping,
+    nativeSuite,
+    nativeTokenSignatures,
+  };
+}
+export { _sealane_crypto_native as "@sealane/crypto/native" };
+declare namespace _sealane_crypto_testing {
+  export {
+    cryptoSuiteConformance,
+  };
+}
+export { _sealane_crypto_testing as "@sealane/crypto/testing" };
+declare namespace _sealane_crypto_simulated {
+  export {
+    simulatedKeyWrapping,
+    simulatedSuite,
+  };
+}
+export { _sealane_crypto_simulated as "@sealane/crypto/simulated" };
+declare namespace _sealane_crypto_verifier {
+  export {
+    nobleVerifier,
+    type Verifier,
+  };
+}
+export { _sealane_crypto_verifier as "@sealane/crypto/verifier" };
+declare namespace _sealane_crypto_input {
+  export {
+    InputError,
+    decodeAscii,
+    decodeText,
+    decodeTextStream,
+    looksLikeKey,
+    readBase64,
+    readBlocks,
+    readCertificates,
+    readChain,
+    readPem,
+    readPublicKey,
+    type Block,
+    type InputErrorCode,
+  };
+}
+export { _sealane_crypto_input as "@sealane/crypto/input" };
+declare namespace _sealane_crypto_files {
+  export {
+    readEncryptionKey,
+    readInputFile,
+    readMemberKey,
+    readPrivateKey,
+    readServiceCertificate,
+    readTlsIdentity,
+    shownPath,
+    type TlsInput,
+  };
+}
+export { _sealane_crypto_files as "@sealane/crypto/files" };
+declare namespace _sealane_embedded {
+  export {
+    FolderError,
+    open,
+    openTemporary,
+    type CheckpointOptions,
+    type Embedded,
+    type FolderErrorCode,
+    type OpenOptions,
+    type TemporaryOptions,
+  };
+}
+export { _sealane_embedded as "@sealane/embedded" };
+declare namespace _sealane_kv {
+  export {
+    Decimal,
+    JSON_DEPTH_MAX,
+    KEY_BYTES_MAX,
+    KvError,
+    MAP_KEYS_MAX,
+    MAP_NAME_CHARS_MAX,
+    Reader,
+    Store,
+    TRANSACTION_BYTES_MAX,
+    Transaction,
+    TypedMap,
+    TypedReader,
+    VALUE_BYTES_MAX,
+    canonicalExactJson,
+    canonicalJson,
+    formOf,
+    integer,
+    isPublicMap,
+    json,
+    map,
+    rawBytes,
+    tuple,
+    type Bound,
+    type Codec,
+    type CommittedEntries,
+    type CommittedEntry,
+    type CommittedMap,
+    type Index,
+    type IndexedMap,
+    type Installation,
+    type KeptState,
+    type KeyPrefix,
+    type KvErrorCode,
+    type MapHandle,
+    type Range$2 as Range,
+    type StateName,
+    type StateReader,
+    u64,
+    utf8Text,
+  };
+}
+export { _sealane_kv as "@sealane/kv" };
+declare namespace _sealane_ledger {
+  export {
+    CHUNK_BYTES_DEFAULT,
+    ENDORSED_CERTIFICATES_TABLE,
+    ENTRY_BYTES_MAX,
+    FLAG_CHUNK_ENDS_AFTER,
+    FLAG_CHUNK_ENDS_BEFORE,
+    HISTORICAL_SECRET_TABLE,
+    IV_OFFSET,
+    Ledger,
+    LedgerError,
+    LedgerSecrets,
+    MerkleTree,
+    NODES_INFO_TABLE,
+    PUBLIC_LENGTH_OFFSET,
+    RECOVERY_SHARES_TABLE,
+    SERVICE_INFO_TABLE,
+    SINGLE_KEY,
+    SNAPSHOT_EVIDENCE_TABLE,
+    SNAPSHOT_FILE_BYTES_MAX,
+    TAG_OFFSET,
+    ViewStarts as ViewHistory,
+    buildReceipt,
+    commitEvidence,
+    committedSnapshotName,
+    decodeEntry,
+    decodeSnapshot,
+    directoryReader,
+    encodeEntry,
+    encodeSnapshot,
+    entriesDigest,
+    entriesFrom,
+    findTransaction,
+    isSignatureEntry,
+    ledgerFigures,
+    makeRecovery,
+    memorySource,
+    parseEntryHeader,
+    parseLedgerSecrets,
+    parseSnapshotName,
+    proveKey,
+    provePeriod,
+    provisionalSnapshotName,
+    queryEntries,
+    queryKey,
+    readRecovery,
+    receiptOf,
+    recoverSecrets,
+    shownBytes,
+    shownMaps,
+    snapshotBase,
+    snapshotEvidence,
+    snapshotSteps,
+    splitEntries,
+    type BuiltReceipt,
+    type CertificateLookup,
+    type ChainErrorCode,
+    type Checkpoint,
+    type ContainsResult,
+    type CoseOnlyRecord,
+    type DecodedEntry,
+    type DecodedSnapshot,
+    type DirectoryErrorCode,
+    type EncodedSnapshot,
+    type EntryErrorCode,
+    type EntryHeader,
+    type EntryInput,
+    type EntryReader,
+    type EntryType,
+    type FiguresOptions,
+    type FiguresResult,
+    type FileFigures,
+    type FromLedger,
+    type KeyChange,
+    type LedgerBase,
+    type LedgerEntry,
+    type LedgerErrorCode,
+    type LedgerFigures,
+    type LedgerFile,
+    type LedgerOptions,
+    type LedgerProverOptions,
+    type LedgerRefused,
+    type LedgerSecret,
+    type LedgerSource,
+    type LedgerStorage,
+    type LedgerVerified,
+    type NewSecret,
+    type PlacedEntry,
+    type ProofStep,
+    type QueryOptions,
+    type RangeOptions$2 as RangeOptions,
+    type ReceiptFinding,
+    type ReceiptOptions$2 as ReceiptOptions,
+    type ReceiptSourceErrorCode,
+    type RecoveredSecrets,
+    type RecoveryErrorCode,
+    type RecoveryRecords,
+    type RecoveryShares,
+    type ServiceLookup,
+    type ServiceSigner,
+    type ShareHolders,
+    type Shown,
+    type ShownMap,
+    type SignatureEntry,
+    type SignatureFigures,
+    type SignatureRecord,
+    type SnapshotEntry,
+    type SnapshotErrorCode,
+    type SnapshotFigures,
+    type SnapshotInput,
+    type SnapshotMap,
+    type SnapshotMapState,
+    type SnapshotName,
+    type SourceReceiptOptions,
+    type StatementFindings,
+    type StorageErrorCode,
+    type StorageStats,
+    type StoredEntry,
+    type TableWatcher,
+    type TransactionFigures,
+    type TreeSuite,
+    type TrustErrorCode,
+    type TrustState,
+    type VerifiedEntry,
+    type VerifiedSnapshot,
+    type VerifyErrorCode,
+    type VerifyOptions,
+    type VerifyResult,
+    type VerifySnapshotOptions,
+    verifiedEntries,
+    verifyLedger,
+    verifyLedgerContains,
+    verifySnapshot,
+    verifySnapshotFile,
+    verifyStatements,
+  };
+}
+export { _sealane_ledger as "@sealane/ledger" };
+declare namespace _sealane_ledger_append {
+  export {
+    CALLER_TABLE,
+    CHUNK_BYTES_DEFAULT,
+    ENDORSED_CERTIFICATES_TABLE,
+    ENTRY_BYTES_MAX,
+    FLAG_CHUNK_ENDS_AFTER,
+    FLAG_CHUNK_ENDS_BEFORE,
+    FORMER_SERVICES_TABLE,
+    IV_OFFSET,
+    LaterLinks,
+    Ledger,
+    MerkleTree,
+    NODES_INFO_TABLE,
+    PUBLIC_LENGTH_OFFSET,
+    REMOVED_TABLE,
+    ReceiptError,
+    SALT_BYTES,
+    SERVICE_INFO_TABLE,
+    SINGLE_KEY,
+    STAMP_TABLE,
+    STATEMENT_TABLE,
+    TAG_OFFSET,
+    addStamp,
+    commitEvidence,
+    contentOf,
+    draftKeyProof,
+    encodeEntry,
+    entriesDigest,
+    firstStamp,
+    isProvable,
+    isSignatureEntry,
+    lastChangeOf,
+    lastTime,
+    makeConsistencyReceipt,
+    makeExportPage,
+    makeKeyProof,
+    makeRecordedExportPage,
+    makeStatePage,
+    parseEntryHeader,
+    parseStatement,
+    signIdentities,
+    splitEntries,
+    statementText,
+    statementWrites,
+    timeOf,
+    trailBefore,
+    trailHead,
+    type Claim,
+    type Draft,
+    type EntryInput,
+    type ExportQuestion,
+    type FormerIdentity,
+    type KeyQuestion,
+    type LedgerEntry,
+    type LedgerOptions,
+    type LedgerStorage,
+    type Making,
+    type Moment,
+    type Prover,
+    type ServiceSigner,
+    type SignatureEntry,
+    type StampedState,
+    type StateQuestion,
+    type StorageStats,
+    type StoredEntry,
+    type WantedEntry,
+  };
+}
+export { _sealane_ledger_append as "@sealane/ledger/append" };
+declare namespace _sealane_ledger_snapshot {
+  export {
+    SNAPSHOT_EVIDENCE_TABLE,
+    SNAPSHOT_FILE_BYTES_MAX,
+    decodeSnapshot,
+    encodeSnapshot,
+    parseSnapshotName,
+    readSnapshot,
+    snapshotBase,
+    snapshotEvidence,
+    snapshotSteps,
+    takeNothing,
+    type DecodedSnapshot,
+    type EncodedSnapshot,
+    type LedgerBase,
+    type MapHead,
+    type SnapshotBytes,
+    type SnapshotDigest,
+    type SnapshotEntries,
+    type SnapshotEntry,
+    type SnapshotInput,
+    type SnapshotMap,
+    type SnapshotMapState,
+    type SnapshotName,
+    type SnapshotStart,
+    type TakeState,
+    type VerifiedSnapshot,
+    type VerifySnapshotOptions,
+    verifySnapshot,
+    verifySnapshotFile,
+  };
+}
+export { _sealane_ledger_snapshot as "@sealane/ledger/snapshot" };
+declare namespace _sealane_ledger_recovery {
+  export {
+    HISTORICAL_SECRET_TABLE,
+    RECOVERY_SHARES_TABLE,
+    SIGNATURES_TABLE,
+    findReceipt,
+    makeRecovery,
+    readRecovery,
+    recoverSecrets,
+    type NewSecret,
+    type RecoveredSecrets,
+    type RecoveryRecords,
+    type RecoveryShares,
+    type RootAt,
+    type ShareHolders,
+    type VerifiedRecovery,
+    type VerifyRecoveryOptions,
+    verifyRecovery,
+  };
+}
+export { _sealane_ledger_recovery as "@sealane/ledger/recovery" };
+declare namespace _sealane_ledger_receipt {
+  export {
+    ContradictionError,
+    RECEIPT_BYTES_MAX,
+    ReceiptError,
+    confirmReceipt,
+    isConsistencyReceipt,
+    requireBeforeEnd,
+    statementOf,
+    suiteCrypto,
+    type ConfirmReceiptOptions,
+    type ConfirmedReceipt,
+    type ConsistencyFacts,
+    type ContradictionCode,
+    type FormerIdentity,
+    type JsonReceipt,
+    type ReceiptCrypto,
+    type ReceiptErrorCode,
+    type ReceiptFacts,
+    type ReceiptStatement,
+    type ReceiptStep,
+    type SubtleLike,
+    type VerifyConsistencyOptions,
+    type VerifyReceiptOptions,
+    type VerifyingKey,
+    verifyConsistencyReceipt,
+    verifyIdentities,
+    verifyReceipt,
+    webCrypto,
+  };
+}
+export { _sealane_ledger_receipt as "@sealane/ledger/receipt" };
+declare namespace _sealane_ledger_proof {
+  export {
+    ExportCheck,
+    PROOF_BYTES_MAX,
+    StateCheck,
+    anchorOf,
+    isProof,
+    shownBytes,
+    type Anchor,
+    type Basis,
+    type ExportFacts,
+    type Moment,
+    type ProofFacts,
+    type ProofOptions,
+    type ProvenChange,
+    type Recovery,
+    type Reference,
+    type Shown,
+    type StateFacts,
+    verifyProof,
+  };
+}
+export { _sealane_ledger_proof as "@sealane/ledger/proof" };
+declare namespace _sealane_ledger_backup {
+  export {
+    EarlierChunk,
+    backUp,
+    backupContents,
+    backupExtent,
+    backupPlace,
+    checkEarlierChunk,
+    finishedChunk,
+    lastWritten,
+    leafBefore,
+    planRestore,
+    readChunk,
+    restoreLedger,
+    restoreSource,
+    type BackedUp,
+    type BackupContents,
+    type BackupExtent,
+    type BackupOptions,
+    type BackupPlace,
+    type BackupSource,
+    type FileHeaders,
+    type FileStore,
+    type FinishedChunk,
+    type Leaf,
+    type RestoreOptions,
+    type RestorePlan,
+  };
+}
+export { _sealane_ledger_backup as "@sealane/ledger/backup" };
+declare namespace _sealane_ledger_witness {
+  export {
+    NOTE_BYTES_MAX,
+    TileReader,
+    WITNESS_PROOF_BYTES_MAX,
+    WitnessError,
+    buildWitnessProof,
+    createSigner,
+    decideCosigning,
+    extendLog,
+    formatCosignRequest,
+    formatKey,
+    formatSigner,
+    openCheckpoint,
+    parseKey,
+    parsePolicy$2 as parsePolicy,
+    parseSigner,
+    quorumTime,
+    signCheckpoint,
+    type Cosignature,
+    type ExtendOptions,
+    type ExtendedLog,
+    type KeyRole,
+    type LedgerRoot,
+    type LogCheckpoint,
+    type LogPlace,
+    type LogProgress,
+    type LogSource,
+    type NoteKey,
+    type NoteSigner,
+    type PolicyWitness,
+    type QuorumOptions,
+    type SignedCheckpoint,
+    type VerifyWitnessProofOptions,
+    type WitnessDecision,
+    type WitnessErrorCode,
+    type WitnessPolicy,
+    type WitnessState,
+    type WitnessedCheckpoint,
+    type WitnessedFacts,
+    verifyCosignatures,
+    verifyWitnessProof,
+    verifyWitnessedRoot,
+  };
+}
+export { _sealane_ledger_witness as "@sealane/ledger/witness" };
+declare namespace _sealane_ledger_files {
+  export {
+    FileLedger,
+    SnapshotDirectory,
+    archiveBelow,
+    backupDirectory,
+    confinedDisk,
+    directoryStore,
+    fileDigest,
+    inspectLedger,
+    isDirectory,
+    isListed,
+    ledgerDirectory,
+    ledgerFile,
+    ledgerWithArchives,
+    missingFromArchives,
+    nodeDisk,
+    openLedger,
+    piecesOf,
+    readArchiveNote,
+    snapshotDirectory,
+    type ArchiveNote,
+    type ArchiveOptions,
+    type Archived,
+    type AtomicWriteOptions,
+    type Disk,
+    type DiskFile,
+    type FoundLedger,
+    type GrowingSnapshot,
+    type LocalDisk,
+    type OpenLedgerOptions,
+    type OpenedLedger,
+    type StorageStats,
+    type StoredEntry,
+    type UnusableSnapshot,
+    unlessMissing,
+    writeAtomically,
+  };
+}
+export { _sealane_ledger_files as "@sealane/ledger/files" };
+declare namespace _sealane_ledger_testing {
+  export {
+    MemoryDisk,
+    memoryLedger,
+    type Disk,
+    type DiskFault,
+    type DiskFile,
+    type OpenLedgerOptions,
+    type OpenedLedger,
+  };
+}
+export { _sealane_ledger_testing as "@sealane/ledger/testing" };
+declare namespace _sealane_monitor {
+  export {
+    startAuditMonitor,
+    startMonitor,
+    startPublisherMonitor,
+    type AuditMonitorOptions,
+    type Logger,
+    type Monitor,
+    type MonitorOptions,
+    type PublisherMonitor,
+    type PublisherMonitorOptions,
+    type WitnessOutcome,
+  };
+}
+export { _sealane_monitor as "@sealane/monitor" };
+declare namespace _sealane_node {
+  export {
+    CLOCKS_DIFFER_MS_MAX,
+    DetailedReply,
+    NodeError,
+    RequestError,
+    any,
+    apiKey,
+    authenticated,
+    backedUpSeqno,
+    backupSource,
+    callerOfEntry,
+    changes,
+    checkMembers,
+    clientCertificate,
+    defineApp,
+    detailed,
+    diskMeter,
+    everyone,
+    expireAt,
+    foundNodes,
+    history,
+    holdsNode,
+    isHostPath,
+    isOwnApp,
+    jwt,
+    keyHistory,
+    lastBackup,
+    listUsers,
+    makeDirectory,
+    migration,
+    noteBackup,
+    putUser,
+    read,
+    readBesideHost,
+    recordsApp,
+    removeUser,
+    role,
+    scheduledRuns,
+    startNode,
+    type App,
+    type AttestationOptions,
+    type AuthenticationContext,
+    type Authenticator,
+    type Caller,
+    type CertificateName,
+    type Credentials$3 as Credentials,
+    type DiskSpace,
+    type Endpoint,
+    type EndpointReply,
+    type EndpointRequest,
+    type EntryMigration,
+    type Everyone,
+    type Founding,
+    type HistoryHandler,
+    type HistoryRange,
+    type JoinService,
+    type JwtChoices,
+    type JwtOptions,
+    type KeyChangeAt,
+    type KeyChanges,
+    type KeyHistory,
+    type ListenOptions$2 as ListenOptions,
+    type MapChanges,
+    type MemberOptions,
+    type Migration,
+    type MigrationContext,
+    type NewService,
+    type NodeErrorCode,
+    type NodeEvent,
+    type NodeOptions,
+    type PlannedNode,
+    type QueueState,
+    type Random,
+    type ReadAnswer,
+    type ReadHandler,
+    type RecoverService,
+    type ReplyDetails,
+    type RestoreService,
+    type ResumeNode,
+    type Rule,
+    type RunningNode,
+    type Scheduled,
+    type SendableResult,
+    type SnpAttestation,
+    type TestUser,
+    type VirtualAttestation,
+    type Vitals,
+    type Voting,
+    type WebOptions,
+    type WriteAnswer,
+    type WriteEndpoint,
+    type WriteResult,
+    userWith,
+    userWithKey,
+    validity,
+    write,
+  };
+}
+export { _sealane_node as "@sealane/node" };
+declare namespace _sealane_node_app {
+  export {
+    DetailedReply,
+    RequestError,
+    any,
+    apiKey,
+    authenticated,
+    callerOfEntry,
+    changes,
+    clientCertificate,
+    defineApp,
+    detailed,
+    everyone,
+    expireAt,
+    history,
+    jwt,
+    keyHistory,
+    listUsers,
+    migration,
+    putUser,
+    read,
+    recordsApp,
+    removeUser,
+    role,
+    scheduledRuns,
+    type App,
+    type AuthenticationContext,
+    type Authenticator,
+    type Caller,
+    type Credentials$3 as Credentials,
+    type Endpoint,
+    type EndpointReply,
+    type EndpointRequest,
+    type EntryMigration,
+    type Everyone,
+    type HistoryHandler,
+    type HistoryRange,
+    type JwtChoices,
+    type JwtOptions,
+    type KeyChangeAt,
+    type KeyChanges,
+    type KeyHistory,
+    type MapChanges,
+    type Migration,
+    type MigrationContext,
+    type Random,
+    type ReadAnswer,
+    type ReadHandler,
+    type ReplyDetails,
+    type Rule,
+    type Scheduled,
+    type SendableResult,
+    type TestUser,
+    type WriteAnswer,
+    type WriteEndpoint,
+    type WriteResult,
+    userWith,
+    userWithKey,
+    validity,
+    write,
+  };
+}
+export { _sealane_node_app as "@sealane/node/app" };
+declare namespace _sealane_node_core {
+  export {
+    ALWAYS,
+    CLOCKS_DIFFER_MS_MAX,
+    ClockComparisons,
+    DetailedReply,
+    FaultError,
+    NodeCore,
+    Replay,
+    RequestError,
+    Restart,
+    SIGNING_DEFAULTS,
+    SnapshotState,
+    THIS_RELEASE,
+    any,
+    apiKey,
+    authenticated,
+    callerOfEntry,
+    changes,
+    clientCertificate,
+    defineApp,
+    detailed,
+    endorseNode,
+    everyone,
+    expireAt,
+    history,
+    jwt,
+    keyHistory,
+    listUsers,
+    migration,
+    newServiceKeys,
+    nodeIdOf$2 as nodeIdOf,
+    putUser,
+    read,
+    readMember,
+    recordsApp,
+    removeUser,
+    role,
+    scheduledRuns,
+    serviceKeys,
+    type App,
+    type Attested,
+    type AuthenticationContext,
+    type Authenticator,
+    type Caller,
+    type ClientRequest,
+    type CoreConfig,
+    type Credentials$3 as Credentials,
+    type Direction,
+    type EncryptionKey,
+    type Endpoint,
+    type EndpointReply,
+    type EndpointRequest,
+    type EntryMigration,
+    type Everyone,
+    type FaultCode,
+    type FrameVerdict,
+    type HardState$2 as HardState,
+    type Held,
+    type HistoryHandler,
+    type HistoryRange,
+    type Input$2 as Input,
+    type JwtChoices,
+    type JwtOptions,
+    type KeptSecret,
+    type KeyChangeAt,
+    type KeyChanges,
+    type KeyHistory,
+    type LogKeys,
+    type MajorityTime,
+    type MapChanges,
+    type Member,
+    type Migration,
+    type MigrationContext,
+    type NodeEvent,
+    type Output$2 as Output,
+    type QueueState,
+    type Random,
+    type ReadAnswer,
+    type ReadHandler,
+    type Release,
+    type Replication,
+    type ReplyDetails,
+    type Role$2 as Role,
+    type Rule,
+    type Scheduled,
+    type SendableResult,
+    type ServiceKeys,
+    type SigningLimits,
+    type Start,
+    type StartSnapshot,
+    type StoredNode,
+    type StoredSnapshot,
+    type TestUser,
+    type Timing,
+    type Vitals,
+    type Voting,
+    type WriteAnswer,
+    type WriteEndpoint,
+    type WriteResult,
+    userWith,
+    userWithKey,
+    validity,
+    write,
+  };
+}
+export { _sealane_node_core as "@sealane/node/core" };
+declare namespace _sealane_node_defaults {
+  export {
+    NODE_DEFAULTS,
+    NODE_V8_FLAG,
+    defaultTimeouts,
+  };
+}
+export { _sealane_node_defaults as "@sealane/node/defaults" };
+declare namespace _sealane_node_embedded {
+  export {
+    readFolder,
+    startEmbeddedNode,
+    type EmbeddedNode,
+    type EmbeddedOptions,
+    type OpenSession,
+    type SessionLink,
+  };
+}
+export { _sealane_node_embedded as "@sealane/node/embedded" };
+declare namespace _sealane_node_lock {
+  export {
+    holdDirectory,
+    type HeldDirectory,
+    withShortPath,
+  };
+}
+export { _sealane_node_lock as "@sealane/node/lock" };
+declare namespace _sealane_node_testing {
+  export {
+    freePorts,
+    startCluster,
+    type Cluster,
+    type ClusterOptions,
+    type TestUser,
+  };
+}
+export { _sealane_node_testing as "@sealane/node/testing" };
+declare namespace _sealane_operate {
+  export {
+    OperateError,
+    backUpNode,
+    checkConsortium,
+    checkLedger,
+    confirmWithLedger,
+    exportFromLedger,
+    historyFromLedger,
+    memberKeysOf,
+    openPublisher,
+    prepareRestore,
+    proveFromLedger,
+    startWitness,
+    storedValue,
+    type AuthorityOptions,
+    type BackUpNodeOptions,
+    type CertificateSource,
+    type CheckConsortiumOptions,
+    type CheckLedgerOptions,
+    type CheckedConsortium,
+    type CheckedLedger,
+    type ConfirmWithLedgerOptions,
+    type ConsortiumDifference,
+    type ConsortiumDifferenceCode,
+    type ExpectedMember,
+    type LedgerEnd,
+    type LedgerExportOptions,
+    type LedgerExportPage,
+    type LedgerHistory,
+    type LedgerHistoryOptions,
+    type LedgerProof,
+    type LedgerProofOptions,
+    type NodeBackedUp,
+    type OperateErrorCode,
+    type Publisher,
+    type PublisherOptions,
+    type QuoteFindings,
+    type RestoreRequest,
+    type Round,
+    type RunningWitness,
+    type TimestampAnswer,
+    type WitnessAnswer,
+    type WitnessOptions,
+  };
+}
+export { _sealane_operate as "@sealane/operate" };
+declare namespace _sealane_operate_store {
+  export {
+    OperateError,
+    openLedgerFiles,
+    openLogSource,
+    openStore,
+    type FileStore,
+    type LedgerFiles,
+    type StoreLocation,
+  };
+}
+export { _sealane_operate_store as "@sealane/operate/store" };
+declare namespace _sealane_receipt {
+  export {
+    ReceiptElement,
+    type Proof,
+    type Verdict,
+  };
+}
+export { _sealane_receipt as "@sealane/receipt" };
+declare namespace _sealane_receipt_audit {
+  export {
+    AuditFileCheck,
+    DEPTH,
+    EVENTS_FORMAT,
+    EVENTS_FORMAT_2,
+    Notices,
+    auditFileEnd,
+    auditFilePage,
+    auditFileStart,
+    describeExport,
+    describeProof,
+    eventText,
+    isAuditFile,
+    isOwnViewer,
+    readAuditFile,
+    readBatch,
+    readErased,
+    type AuditFacts,
+    type AuditFileStart,
+    type AuditRow,
+    type Description,
+    type Span,
+  };
+}
+export { _sealane_receipt_audit as "@sealane/receipt/audit" };
+declare namespace _sealane_receipt_link {
+  export {
+    linkTo,
+    openLink,
+    type Proof,
+  };
+}
+export { _sealane_receipt_link as "@sealane/receipt/link" };
+declare namespace _sealane_sim {
+  export {
+    Cluster$2 as Cluster,
+    ClusterChecks,
+    EXIT_FAILED,
+    EXIT_OK,
+    EXIT_USAGE,
+    FAULT_KINDS,
+    History$2 as History,
+    InvariantError,
+    Invariants,
+    NodeClock,
+    ObservedLog,
+    Refused,
+    RunTrace,
+    ScenarioError,
+    ScenarioNode,
+    SeededRandom,
+    SimulatedDisk,
+    SimulatedNode,
+    Trace,
+    Transcript,
+    ViolationError,
+    World,
+    checkAgreement,
+    checkLinearizable,
+    checkNode,
+    checkPair,
+    checkRoleChange,
+    checkStatuses,
+    checkStep,
+    checkTogether,
+    checkTxOrder,
+    defineSimulation,
+    expectedTranscript,
+    findFailure,
+    parseScenario,
+    planFaults,
+    reduceList,
+    registerModel,
+    registersApp,
+    registersSubject,
+    registersWorkload,
+    remember,
+    runScenario,
+    runSettings,
+    sameEntry,
+    scenarioCommand,
+    shrink,
+    shrinkSettings,
+    simulate,
+    simulationCommand,
+    type Answer,
+    type Before,
+    type Call,
+    type ClientPolicy,
+    type ClockFault,
+    type ClusterOptions$2 as ClusterOptions,
+    type Command,
+    type CommandHost,
+    type CrashPoint,
+    type DiskFault$2 as DiskFault,
+    type FailureSearch as KitOptions,
+    type FailureSearch,
+    type Fault,
+    type FaultKind,
+    type FoundFailure as KitFailure,
+    type FoundFailure,
+    type MembershipFault,
+    type Model,
+    type NetworkFault,
+    type NodeObserver,
+    type Observed,
+    type ObservedHost,
+    type ObservedReplica,
+    type Operation,
+    type Outcome,
+    type PlanOptions,
+    type PowerCut,
+    type PowerLoss,
+    type ProcessFault,
+    type Queued,
+    type ReadLevel,
+    type Register,
+    type RegisterInput,
+    type RegisterOutput,
+    type RegistersOptions,
+    type Remembered,
+    type Reply,
+    type Report$3 as Report,
+    type RestartOutcome,
+    type RunSettings,
+    type ScenarioObserver,
+    type ScenarioOptions,
+    type Script,
+    type Shrunk,
+    type SimulatedConfig as SimulatedNodeConfig,
+    type SimulatedRequest,
+    type SimulatedWorld,
+    type SimulationHost,
+    type SimulationOptions,
+    type StateInvariant,
+    type StatusAnswer,
+    type StoredEntry$2 as StoredEntry,
+    type Subject$2 as Subject,
+    type SuiteName,
+    type Summary,
+    type TimedFault,
+    type TraceLine,
+    type Verdict$2 as Verdict,
+    type Violation,
+    type ViolationCode,
+    type WireFault,
+    type Workload,
+    type WorldObserver,
+    withTranscript,
+  };
+}
+export { _sealane_sim as "@sealane/sim" };
+declare namespace _sealane_sim_checks {
+  export {
+    History$2 as History,
+    InvariantError,
+    Invariants,
+    ObservedLog,
+    checkLinearizable,
+    checkRead,
+    checkRoleChange,
+    checkStatuses,
+    checkTxOrder,
+    sameEntry,
+    type Model,
+    type Observed,
+    type ObservedReplica,
+    type Operation,
+    type Outcome,
+    type StatusAnswer,
+    type StoredEntry$2 as StoredEntry,
+    type Verdict$2 as Verdict,
+  };
+}
+export { _sealane_sim_checks as "@sealane/sim/checks" };
+declare namespace _sealane_sim_cluster {
+  export {
+    Cluster$2 as Cluster,
+    FAULT_KINDS,
+    backupSourceOf,
+    memoryPlace,
+    planFaults,
+    trueTimeOfDay,
+    type Answer,
+    type ClusterOptions$2 as ClusterOptions,
+    type Fault,
+    type FaultKind,
+    type NodeObserver,
+    type NodeSettings,
+    type ObservedHost,
+    type PlanOptions,
+    type RestartOutcome,
+    type Rotation,
+    type SimulatedConfig,
+    type SimulatedNode,
+    type SimulatedRequest,
+    type TimedFault,
+  };
+}
+export { _sealane_sim_cluster as "@sealane/sim/cluster" };
+declare namespace _sealane_sim_registers {
+  export {
+    registerModel,
+    registersApp,
+    registersSubject,
+    registersWorkload,
+    type ReadLevel,
+    type Register,
+    type RegisterInput,
+    type RegisterOutput,
+    type RegistersOptions,
+  };
+}
+export { _sealane_sim_registers as "@sealane/sim/registers" };
+declare namespace _sealane_sim_files {
+  export {
+    saveFailure,
+    type SavedFailure,
+  };
+}
+export { _sealane_sim_files as "@sealane/sim/files" };
+declare namespace _sealane_sim_recording {
+  export {
+    fragmentOf,
+    record,
+    recordedPage,
+    type Recording,
+    type RunSettings$2 as RunSettings,
+    type SavedRun,
+    type SentStep,
+    type Shown$2 as Shown,
+    type ShownOperation,
+    type ShownState,
+    type Step,
+  };
+}
+export { _sealane_sim_recording as "@sealane/sim/recording" };
+declare namespace _sealane_sim_vitest {
+  export {
+    simulationTest,
+    type FailureSearch as KitOptions,
+    type FailureSearch,
+    type SimulationTestOptions,
+  };
+}
+export { _sealane_sim_vitest as "@sealane/sim/vitest" };
+declare namespace _sealane_transport {
+  export {
+    BUFFER_BYTES_MAX,
+    COPY_BYTES_MAX,
+    DELIVERIES_PER_ADVANCE_MAX,
+    FRAME_BYTES_MAX,
+    NO_FAULTS,
+    TransportError,
+    UNPROVEN_FRAME_BYTES_MAX,
+    inMemoryNetwork,
+    type AcceptState,
+    type Adversary,
+    type CloseReason,
+    type DialState,
+    type DropCounts,
+    type FaultCounts,
+    type ForgedFrame,
+    type Frame,
+    type FrameHandler,
+    type FrameRefusal,
+    type FrameVerdict$2 as FrameVerdict,
+    type InMemoryNetwork,
+    type InMemoryNetworkOptions,
+    type InMemoryTransportOptions,
+    type LinkEvent,
+    type LinkObserver,
+    type LinkState,
+    type NetworkFaults,
+    type PeerDownHandler,
+    type ResettableNetwork,
+    type Transport,
+    type TransportErrorCode,
+    type WireFrame,
+  };
+}
+export { _sealane_transport as "@sealane/transport" };
+declare namespace _sealane_transport_tcp {
+  export {
+    BUFFER_BYTES_MAX,
+    DIAL_BACKOFF,
+    LOBBY_LIMITS,
+    TcpTransport,
+    tcp,
+    type BackoffRange as BackoffOptions,
+    type LobbyLimits,
+    type TcpOptions,
+  };
+}
+export { _sealane_transport_tcp as "@sealane/transport/tcp" };
+declare namespace _sealane_transport_sockets {
+  export {
+    Connection$2 as Connection,
+    Lobby,
+    listen$2 as listen,
+    type ConnectionOwner,
+  };
+}
+export { _sealane_transport_sockets as "@sealane/transport/sockets" };
+declare namespace _sealane_transport_testing {
+  export {
+    TestNode,
+    testId,
+    transportConformance,
+    type OpenOptions$2 as OpenOptions,
+    type TransportFactory,
+    type TransportFixture,
+    type TransportUnderTest,
+  };
+}
+export { _sealane_transport_testing as "@sealane/transport/testing" };
+declare namespace _sealane_verify {
+  export {
+    ContradictionError,
+    LEVELS,
+    LEVEL_TEXTS,
+    ReceiptError,
+    WitnessError,
+    anchoredPart,
+    parsePolicy$2 as parsePolicy,
+    suiteCrypto,
+    type Asked,
+    type AuditFacts,
+    type AuditRow,
+    type Dated,
+    type FileContent,
+    type Invalid,
+    type KeyCodec,
+    type KeyHistory$2 as KeyHistory,
+    type Kind,
+    type Level,
+    type LogSource,
+    type ProofFacts,
+    type ProvenChange,
+    type ReceiptCrypto,
+    type Recovery,
+    type Reference,
+    type Standing,
+    type StateFacts,
+    type TimestampOptions,
+    type UserRecord,
+    type Valid,
+    type Verdict$3 as Verdict,
+    type VerifyOptions$2 as VerifyOptions,
+    verify,
+  };
+}
+export { _sealane_verify as "@sealane/verify" };
+declare namespace _sealane_verify_parts {
+  export {
+    AuditFileCheck,
+    CALLERS_LINE,
+    COLUMNS_MAX,
+    COSE,
+    COSE_ALGORITHMS,
+    ContradictionError,
+    DATA_START,
+    DEPTH,
+    DIGEST_BYTES,
+    ENTRY_PREFIX,
+    EVENTS_FORMAT,
+    EVENTS_FORMAT_2,
+    EXPORT_FORMAT,
+    EXPORT_FORMAT_2,
+    ExportCheck,
+    Frontier,
+    HEAD_BYTES,
+    IDENTITIES_FORMAT,
+    KIND_NAMES,
+    LEVELS,
+    LEVEL_TEXTS,
+    NOTE_BYTES_MAX,
+    Notices,
+    PROOF_BYTES_MAX,
+    PROOF_FORMAT,
+    PROOF_FORMAT_2,
+    RECEIPT_BYTES_MAX,
+    ReceiptError,
+    SALT_BYTES,
+    STATE_FORMAT,
+    StateCheck,
+    TILE_WIDTH,
+    TIMESTAMP_INDEX,
+    TOKEN_BYTES_MAX,
+    TileReader,
+    USERS_MAP,
+    WITNESS_PROOF_BYTES_MAX,
+    WitnessError,
+    actorText,
+    addWitnesses,
+    anchorOf,
+    auditFileEnd,
+    auditFilePage,
+    buildWitnessProof,
+    bundleText,
+    canonicalJson$2 as canonicalJson,
+    cellText,
+    changeBytes,
+    columnLines,
+    columnsOf,
+    compareBytes,
+    confirmReceipt,
+    consistencyClimb,
+    contentOf,
+    coseSignedBytes,
+    cosign,
+    countAt,
+    counted,
+    createSigner,
+    decodeCoseSign1,
+    decoded,
+    decodedJson,
+    describeExport,
+    describeProof,
+    describeState,
+    emptyLogRoot,
+    eventText,
+    firstLine,
+    foldPath,
+    formatKey,
+    formatSigner,
+    headBytes,
+    hiddenBytes,
+    identify,
+    identitiesBytes,
+    inclusionClimb,
+    isAuditFile,
+    isConsistencyReceipt,
+    isConsistent,
+    isOtherSigner,
+    isProof,
+    iso,
+    keyText,
+    lastSeqnoOf,
+    ledgerJoin,
+    linesOf,
+    listTimestamps,
+    logJoin,
+    logLeaf,
+    mapBytes,
+    membersIn,
+    nameText,
+    openCheckpoint,
+    parseCheckpoint,
+    parseKey,
+    parsePolicy$2 as parsePolicy,
+    parseSigner,
+    parseStatement,
+    putU32,
+    quorumTime,
+    quoted,
+    rawMembers,
+    readAuditLines,
+    readBatch,
+    readCertificate$2 as readCertificate,
+    readErased,
+    readFirstLine,
+    readHash,
+    readNote,
+    readNumber,
+    readTile,
+    requireBeforeEnd,
+    rootOf,
+    showEvent,
+    shownBytes,
+    signCheckpoint,
+    splitAtNote,
+    stateDigestBytes,
+    statementCaller,
+    statementOf,
+    statementText,
+    subtreesOf,
+    suiteCrypto,
+    tilePath,
+    tilesDoNotFit,
+    timestampName,
+    timestampsFor,
+    type Anchor,
+    type AuditFacts,
+    type AuditRow,
+    type Basis,
+    type Claim,
+    type ConfirmReceiptOptions,
+    type ConfirmedReceipt,
+    type ConsistencyFacts,
+    type ConsistencyProof,
+    type ContradictionCode,
+    type CoseHeader,
+    type CoseSign1,
+    type Cosignature,
+    type Decoded,
+    type Description,
+    type ExportFacts,
+    type ExportPage$2 as ExportPage,
+    type FileTimestamp,
+    type FormerIdentity,
+    type HiddenContent,
+    type Join,
+    type JsonReceipt,
+    type KeyAnswer,
+    type KeyProof,
+    type KeyRole,
+    type LeafRange,
+    type LedgerRoot,
+    type Level,
+    type LogCheckpoint,
+    type LogPlace,
+    type LogSource,
+    type Moment,
+    type NoAnswer,
+    type NoteKey,
+    type NoteSigner,
+    type Notice,
+    type OpenedRecovery,
+    type OpenedStamp,
+    type OpenedStatement,
+    type OpenedTransaction,
+    type Page,
+    type PeriodAnswer,
+    type PolicyWitness,
+    type ProofFacts,
+    type ProofOptions,
+    type ProofStep,
+    type ProvenChange,
+    type QuorumOptions,
+    type ReceiptCrypto,
+    type ReceiptErrorCode,
+    type ReceiptFacts,
+    type ReceiptStatement,
+    type ReceiptStep,
+    type Recovery,
+    type Reference,
+    type Shown,
+    type ShownEvent,
+    type SignedCheckpoint,
+    type Span,
+    type StateFacts,
+    type StatePage,
+    type Statement,
+    type SubtleLike,
+    type TileLevel,
+    type TimedTransaction,
+    type TreeHead,
+    type UserRecord,
+    type VerifyConsistencyOptions,
+    type VerifyReceiptOptions,
+    type VerifyWitnessProofOptions,
+    type VerifyingKey,
+    type WitnessErrorCode,
+    type WitnessPolicy,
+    type WitnessedCheckpoint,
+    type WitnessedFacts,
+    unsignedText,
+    userFields,
+    verifyConsistencyReceipt,
+    verifyCosignatures,
+    verifyIdentities,
+    verifyProof,
+    verifyQuorum,
+    verifyReceipt,
+    verifyWitnessProof,
+    verifyWitnessedRoot,
+    visibleText,
+    webCrypto,
+    writePage,
+  };
+}
+export { _sealane_verify_parts as "@sealane/verify/parts" };
+declare namespace _sealane_verify_timestamps {
+  export {
+    readTimestamp,
+    timestampAuthority,
+    timestampRequest,
+    type Token,
+  };
+}
+export { _sealane_verify_timestamps as "@sealane/verify/timestamps" };
+declare namespace _sealane_wire {
+  export {
+    CERTIFICATE_BYTES_MAX$2 as CERTIFICATE_BYTES_MAX,
+    CODECS_MAP,
+    CodedError,
+    CsvCells,
+    ELECTION_PRE_VOTE,
+    ELECTION_REGULAR,
+    ENTRIES_DIGEST_BYTES,
+    ERROR_CODES,
+    FORWARDED_PATH_BYTES_MAX,
+    FRAME_CHANNEL,
+    FRAME_CONSENSUS,
+    FRAME_FORWARDED,
+    FRAME_HEADER_BYTES,
+    HANDSHAKE_ID_BYTES,
+    HANDSHAKE_NONCE_BYTES,
+    HISTORY_PAGE_ITEMS_MAX,
+    KEY_SHARE_BYTES,
+    LEDGER_SECRETS_MAX,
+    NODE_ID_BYTES,
+    NodeId,
+    PROGRAM_SUFFIX,
+    PUBLIC_PREFIX,
+    RECORD_TRAILER_BYTES,
+    Reader$2 as Reader,
+    SHOWN_ENTRY_BYTES_MAX,
+    STATEMENT_PREFIX,
+    Seqno,
+    V1_FIELD_BYTES_MAX,
+    VIEW_MAX,
+    View,
+    WireError,
+    Writer,
+    backoffMs,
+    ballotBytes,
+    base64,
+    borrowedUtf8,
+    codecRecordIn,
+    codecRecordOf,
+    concatBytes,
+    consensusHeaderBytes,
+    decodeConsensus,
+    decodeForwardedHeader,
+    decodeForwardedRequest,
+    decodeForwardedResponse,
+    decodeHandshake,
+    decodeHandshakeV1,
+    decodeRecordTrailer,
+    encodeConfirm,
+    encodeConsensus,
+    encodeFinalUnsigned,
+    encodeForwardedHeader,
+    encodeForwardedRequest,
+    encodeForwardedResponse,
+    encodeFrameHeader,
+    encodeHandshakeV1,
+    encodeInitUnsigned,
+    encodeRecordTrailer,
+    encodeResponseUnsigned,
+    equalBytes,
+    errorCode,
+    errorMessage,
+    fieldsOf,
+    formatAddress,
+    formatTxId,
+    forwardedHeaderBytes,
+    fromBase64,
+    fromHex,
+    fromUtf8,
+    hex,
+    isStatementCaller,
+    migrationOf,
+    nodeIdBytes,
+    nodeIdFromBytes,
+    parseAddress,
+    parseBallot,
+    parseBallotAnswer,
+    parseEntriesPage,
+    parseErrorAnswer,
+    parseFrameHead,
+    parseHistoricalEntry,
+    parseJoinRequest,
+    parseJoinResponse,
+    parseJson,
+    parseKeyHistoryPage,
+    parseNetworkState,
+    parseNodeAddresses,
+    parseNodeId,
+    parseNodeState,
+    parseRecordAnswer,
+    parseTxId,
+    parseTxStatusResponse,
+    parseWriteAnswer,
+    readCodecRecord,
+    remoteNetwork,
+    safeLines,
+    safeText,
+    seqno,
+    shellWord,
+    type Address,
+    type AppendEntries,
+    type AppendEntriesResponse,
+    type BackoffRange,
+    type Ballot,
+    type BallotAnswer,
+    type ChannelConfirm,
+    type ChannelFinal,
+    type ChannelFinalV1,
+    type ChannelInit,
+    type ChannelInitFields,
+    type ChannelInitV1,
+    type ChannelResponse,
+    type ChannelResponseFields,
+    type ChannelResponseV1,
+    type ChannelState,
+    type CodecForm,
+    type CodecForms,
+    type CodecRecord,
+    type ConsensusMessage,
+    type DecodedConsensus,
+    type ElectionType,
+    type EntriesPage,
+    type ErrorAnswer,
+    type ErrorCode,
+    type ForwardedHeader,
+    type ForwardedRequest,
+    type ForwardedResponse,
+    type FrameHead,
+    type FrameType,
+    type GovernanceAction,
+    type HandshakeMessage,
+    type HandshakeMessageV1,
+    type HistoricalEntry,
+    type JoinRequest,
+    type JoinResponse,
+    type JoinedNetwork,
+    type KeyHistoryPage,
+    type LayoutOptions,
+    type MapWrites,
+    type NetworkNode,
+    type NetworkState,
+    type NodeAction,
+    type NodeAddresses,
+    type NodeState,
+    type ProposeRequestVote,
+    type RecordAnswer,
+    type RecordTrailer,
+    type RequestVote,
+    type RequestVoteResponse,
+    type TxId,
+    type TxStatus,
+    type TxStatusResponse,
+    type WireErrorCode,
+    type WriteAnswer$2 as WriteAnswer,
+    type WriteSet,
+    unguarded,
+    utf8,
+    view,
+  };
+}
+export { _sealane_wire as "@sealane/wire" };
+declare namespace _sealane_wire_api {
+  export {
+    BALLOT_MS,
+    BATCH_RECORDS_MAX,
+    Decimal,
+    ERROR_CODES,
+    ERROR_MESSAGE_CHARS_MAX,
+    GATHERED_CALLS_MAX,
+    GATHERED_PATH,
+    HISTORY_PAGE_ITEMS_MAX,
+    JSON_VALUES_MAX,
+    KEY_CHARS_MAX,
+    KEY_RULE,
+    LEDGER_SECRETS_MAX,
+    MEMBERS_MAX,
+    OPEN_ACTIONS_MAX,
+    READ_AFTER,
+    SHOWN_ENTRY_BYTES_MAX,
+    SILENT_MS_MAX,
+    USERS_PAGE_MAX,
+    USER_ID_CHARS_MAX,
+    actionName,
+    applySchema,
+    ballotBytes,
+    callerText,
+    canGather,
+    consortiumAfter,
+    consortiumOf,
+    countShares,
+    countsForMajorities,
+    decodeGathered,
+    encodeGathered,
+    exactNumber,
+    firstHeld,
+    formatPosition,
+    gatheredBytes,
+    givenShareBytes,
+    heldOnlyBy,
+    isName,
+    isRecordKey,
+    isStoredKey,
+    ledgerTimeText,
+    memberPass,
+    memberPassBytes,
+    migrationCaller,
+    migrationOf,
+    missingText,
+    moreThanHalf,
+    nameRule,
+    onlyNumber,
+    parseActionName,
+    parseAttestationState,
+    parseBallot,
+    parseBallotAnswer,
+    parseBatchAnswer,
+    parseBinding,
+    parseEntriesPage,
+    parseErrorAnswer,
+    parseExactJson,
+    parseGatheredAnswer,
+    parseGivenShare,
+    parseGovernanceState,
+    parseHistoricalEntry,
+    parseHolding,
+    parseIssuerKeys,
+    parseJoinRequest,
+    parseJoinResponse,
+    parseJson,
+    parseJsonNumbers,
+    parseKeyHistoryPage,
+    parseLedgerTime,
+    parseMemberKeys,
+    parseNetworkState,
+    parseNodeAddresses,
+    parseNodeRelease,
+    parseNodeState,
+    parsePastState,
+    parsePosition,
+    parseRecordAnswer,
+    parseRecordsHistoryPage,
+    parseRecordsPage,
+    parseRecoveryLedger,
+    parseRecoveryRoot,
+    parseRecoveryState,
+    parseRemedyState,
+    parseRemoveAnswer,
+    parseShareAnswer,
+    parseTxStatusResponse,
+    parseUpgradeState,
+    parseUser,
+    parseUsersPage,
+    parseWriteAnswer,
+    plainNumber,
+    schemaResult,
+    standingOf,
+    type ApplicationTypes,
+    type AttestationState,
+    type Ballot,
+    type BallotAnswer,
+    type BatchAnswer,
+    type BatchResult,
+    type Binding,
+    type ChannelState,
+    type Consortium,
+    type Credential$2 as Credential,
+    type DiskState,
+    type EndpointTypes,
+    type EndpointsOf,
+    type EntriesPage,
+    type ErrorAnswer,
+    type ErrorCode,
+    type GatheredAnswer,
+    type GatheredCall,
+    type GatheredOutcome,
+    type GivenShare,
+    type GovernanceAction,
+    type GovernanceState,
+    type HistoricalEntry,
+    type HistoryRange,
+    type Holding,
+    type InputOf,
+    type IssuerKey,
+    type IssuerKeys,
+    type JoinRequest,
+    type JoinResponse,
+    type JoinedNetwork,
+    type KeyChangeAt,
+    type KeyChanges,
+    type KeyHistoryPage,
+    type LedgerTime,
+    type MapChanges,
+    type MemberKeys,
+    type MissingNode,
+    type NetworkNode,
+    type NetworkState,
+    type NodeAddresses,
+    type NodeRelease,
+    type NodeState,
+    type NumberReader,
+    type OpenAction,
+    type OutputOf,
+    type PastState,
+    type PathParams,
+    type PeerState$2 as PeerState,
+    type Position,
+    type RecordAnswer,
+    type RecordsHistoryPage,
+    type RecordsPage,
+    type RecoveryLedger,
+    type RecoveryRoot,
+    type RecoveryState,
+    type RemedyState,
+    type RemoveAnswer,
+    type Schema,
+    type Serialized,
+    type ShareAnswer,
+    type Standing$2 as Standing,
+    type TxStatus,
+    type TxStatusResponse,
+    type UpgradeState,
+    type User,
+    type UsersPage,
+    type WriteAnswer$2 as WriteAnswer,
+    writeJson,
+  };
+}
+export { _sealane_wire_api as "@sealane/wire/api" };
+declare namespace _sealane_wire_channel {
+  export {
+    CERTIFICATE_BYTES_MAX$2 as CERTIFICATE_BYTES_MAX,
+    HANDSHAKE_ID_BYTES,
+    HANDSHAKE_NONCE_BYTES,
+    RECORD_TRAILER_BYTES,
+    V1_FIELD_BYTES_MAX,
+    decodeHandshake,
+    decodeHandshakeV1,
+    decodeRecordTrailer,
+    encodeConfirm,
+    encodeFinalUnsigned,
+    encodeHandshakeV1,
+    encodeInitUnsigned,
+    encodeRecordTrailer,
+    encodeResponseUnsigned,
+    type ChannelConfirm,
+    type ChannelFinal,
+    type ChannelFinalV1,
+    type ChannelInit,
+    type ChannelInitFields,
+    type ChannelInitV1,
+    type ChannelResponse,
+    type ChannelResponseFields,
+    type ChannelResponseV1,
+    type HandshakeMessage,
+    type HandshakeMessageV1,
+    type RecordTrailer,
+  };
+}
+export { _sealane_wire_channel as "@sealane/wire/channel" };
+declare namespace _sealane_wire_codec {
+  export {
+    Reader$2 as Reader,
+    Writer,
+    getU32,
+    setU32,
+  };
+}
+export { _sealane_wire_codec as "@sealane/wire/codec" };
+declare namespace _sealane_wire_messages {
+  export {
+    ELECTION_PRE_VOTE,
+    ELECTION_REGULAR,
+    ENTRIES_DIGEST_BYTES,
+    FORWARDED_HEADER_BYTES,
+    FRAME_CHANNEL,
+    FRAME_CONSENSUS,
+    FRAME_FORWARDED,
+    FRAME_HEADER_BYTES,
+    consensusHeaderBytes,
+    decodeConsensus,
+    decodeForwardedHeader$2 as decodeForwardedHeader,
+    encodeConsensus,
+    encodeForwardedHeader$2 as encodeForwardedHeader,
+    encodeFrameHeader,
+    parseFrameHead,
+    type AppendEntries,
+    type AppendEntriesResponse,
+    type ConsensusLayoutOptions,
+    type ConsensusMessage,
+    type DecodedConsensus,
+    type ElectionType,
+    type ForwardedHeader$2 as ForwardedHeader,
+    type FrameHead,
+    type FrameType,
+    type LayoutOptions,
+    type ProposeRequestVote,
+    type RequestVote,
+    type RequestVoteResponse,
+  };
+}
+export { _sealane_wire_messages as "@sealane/wire/messages" };
+declare namespace _sealane_wire_session {
+  export {
+    CALL_HEADERS_BYTES_MAX,
+    CALL_ID,
+    CALL_PATH_BYTES_MAX,
+    LAST_COMMIT,
+    SESSION_CALLS_MAX,
+    SESSION_END,
+    SESSION_MESSAGE_BYTES_MAX,
+    SESSION_PATH,
+    SESSION_PROTOCOL,
+    WATCH_REPLIES_MAX,
+    WRITE_AFTER,
+    WRITE_ID,
+    WRITE_ID_V2,
+    WRITE_SINCE,
+    YoungMap,
+    callBytes,
+    checkCall,
+    decodeCalls,
+    decodeClientMessage,
+    decodeNodeMessage,
+    decodeReplies,
+    encodeCalls,
+    encodeClientMessage,
+    encodeNodeMessage,
+    encodeReplies,
+    listsOf,
+    type Call$2 as Call,
+    type ClientMessage,
+    type Headers$2 as Headers,
+    type Reply$2 as Reply,
+  };
+}
+export { _sealane_wire_session as "@sealane/wire/session" };
+declare namespace views {}
+
+// apps/cli
+interface Development {
+  readonly users: Readonly<Record<string, {
+    readonly apiKey: string;
+    readonly roles: readonly string[];
+  }>>;
+  readonly serviceCertificate: string;
+  readonly console: string | undefined;
+}
+interface SealaneOptions {
+  readonly app: App;
+  readonly nodes?: number;
+  readonly dir?: string;
+  readonly users?: Readonly<Record<string, readonly string[]>>;
+}
+declare function sealane(options: SealaneOptions): $vite.Plugin;
+
+// apps/console
+interface Address$2 {
+  readonly port?: number;
+  readonly secret?: string;
+}
+declare class ConsoleError extends CodedError<ConsoleErrorCode> {
+  readonly name = "ConsoleError";
+}
+type ConsoleErrorCode = "cannot-listen" | "bad-secret" | "bad-question" | "wrong-answer" | "refused" | "old-node" | "stopped";
+interface ConsoleOptions extends LinkOptions, SafeguardOptions, Address$2 {
+}
+interface Credentials {
+  readonly serviceCertificate: string;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+type Explain = (error: unknown) => string;
+interface LinkOptions extends Pick<ConnectOptions$2, "attested" | "clientCertificate" | "timeoutMs"> {
+  readonly urls: readonly string[];
+  readonly ledger?: ProvingClient | undefined;
+  readonly credentials: () => Credentials | Promise<Credentials>;
+  readonly users?: Readonly<Record<string, Readonly<Record<string, string>>>> | undefined;
+  readonly signPass?: ((serviceCertificate: string, endMs: number) => Promise<string>) | undefined;
+  readonly explain?: Explain;
+  readonly onWarning?: (text: string) => void;
+}
+declare const NEW_SERVICE_KEY = "the service has a new key since --service-cert was made. Get the new service.pem from a node's directory, in a way that you can trust";
+interface RunningConsole {
+  readonly url: string;
+  stop(): Promise<void>;
+}
+interface SafeguardOptions {
+  readonly backup?: string | undefined;
+  readonly checkpoints?: {
+    readonly log: string;
+    readonly policy: string;
+  } | undefined;
+}
+declare function ballotId(action: GovernanceAction): string;
+declare function changeText(action: GovernanceAction, { members }: GovernanceState): string;
+declare function consortiumLines(consortium: Consortium): readonly [
+  members: string,
+  recovery: string
+];
+declare function countingVotes({ votes }: OpenAction, timeMs: number): OpenAction["votes"];
+declare function curveOf(certificate: string): string;
+declare function effectLines(action: GovernanceAction, state: GovernanceState): string[];
+declare function endingCertificate(pinned: string, timeMs: number): string | undefined;
+declare function idOf({ spki }: PublicKey): string;
+declare function isCurrentService(pinned: string, { serviceCertificate }: NetworkState): boolean;
+declare function memberId(publicKey: string): string;
+declare function memberNames(ask: (name: `GET /${string}`, request: {
+  readonly query: Record<string, string>;
+}) => Promise<unknown>): Promise<ReadonlyMap<string, string>>;
+declare function missingVotes(open: OpenAction, state: GovernanceState, timeMs: number): number;
+declare function moreMembers(count: number): string;
+declare function openNow(state: GovernanceState, timeMs: number): OpenAction[];
+declare function pageFile(path: string): Promise<{
+  readonly type: string;
+  readonly bytes: Uint8Array;
+} | undefined>;
+declare function serviceIdOf(certificate: string): string;
+declare function startConsole(options: ConsoleOptions): Promise<RunningConsole>;
+
+// apps/create
+declare class ProjectError extends Error {
+  readonly name = "ProjectError";
+}
+declare function findSealane(): string | undefined;
+declare function makeProject(folder: string, sealane: string | undefined): Promise<void>;
+declare function nextSteps(folder: string, packageManager: string): string;
+
+// packages/attestation
+type Allowance = {
+  readonly kind: "measurement";
+  readonly value: string;
+} | {
+  readonly kind: "host-data";
+  readonly value: string;
+} | {
+  readonly kind: "tcb";
+  readonly cpuid: string;
+  readonly value: string;
+};
+declare class AttestationError extends CodedError<AttestationErrorCode> {
+  readonly name = "AttestationError";
+}
+type AttestationErrorCode = "malformed" | "uvm-endorsements" | "old-version" | "wrong-signer" | "unsupported-algorithm" | "unknown-product" | "bad-endorsements" | "unknown-root" | "bad-chain" | "not-yet-valid" | "expired" | "bad-signature" | "host-report" | "debugging" | "migration-agent" | "chip-mismatch" | "tcb-mismatch" | "wrong-format" | "host-data-not-allowed" | "measurement-not-allowed" | "processor-not-allowed" | "tcb-too-low" | "remedy-missing" | "wrong-key" | "bad-policy" | "no-device" | "device-failed" | "concurrent-request" | "no-endorsements";
+type Claims = SnpClaims | VirtualClaims;
+type Demand = (answer: unknown, nodeId: string, atMs: number) => void;
+declare const MODE_TABLE = "public:sealane.attestation";
+interface MachineOptions {
+  readonly measurement?: string | undefined;
+  readonly hostData?: string | undefined;
+  readonly product?: Product | undefined;
+  readonly model?: number | undefined;
+  readonly tcb?: string | undefined;
+  readonly launchTcb?: string | undefined;
+  readonly isAliasChecked?: boolean | undefined;
+  readonly mitigations?: readonly number[] | undefined;
+  readonly chipId?: string | undefined;
+  readonly debugging?: boolean | undefined;
+  readonly migrationAgent?: boolean | undefined;
+  readonly privilegeLevel?: number | undefined;
+  readonly hostHasCertificates?: boolean | undefined;
+  readonly provider?: string | undefined;
+  readonly edit?: ((report: Uint8Array) => void) | undefined;
+}
+interface MadeUpAmd {
+  readonly verifyQuote: QuoteVerifier;
+  machine(options?: MachineOptions): MadeUpMachine;
+}
+interface MadeUpMachine {
+  readonly files: TsmFiles;
+  readonly endorsements: string;
+  quote(nodeId: string): Quote;
+  entries(): string[];
+}
+declare const POLICY_TABLES: readonly string[];
+interface Policy {
+  readonly format: QuoteFormat;
+  readonly measurements: readonly string[];
+  readonly hostData: readonly string[];
+  readonly minimumTcbs: Readonly<Record<string, string>>;
+  readonly remedies?: readonly string[];
+}
+type Product = "Milan" | "Genoa" | "Turin";
+interface Quote {
+  readonly format: QuoteFormat;
+  readonly quote: string;
+  readonly endorsements: string;
+  readonly endorsed_tcb?: string;
+}
+declare const Quote: $zod.z.ZodType<Quote>;
+type QuoteFormat = "AMD_SEV_SNP_v1" | "Insecure_Virtual";
+declare const QuoteFormat: $zod.z.ZodType<QuoteFormat>;
+type QuoteVerifier = (quote: Quote, atMs: number) => Claims;
+interface RequestOptions {
+  readonly endorsements?: string | undefined;
+  readonly directory?: string | undefined;
+}
+interface SnpClaims {
+  readonly format: "AMD_SEV_SNP_v1";
+  readonly measurement: string;
+  readonly hostData: string;
+  readonly reportData: string;
+  readonly product: Product;
+  readonly cpuid: string;
+  readonly tcb: string;
+  readonly chipId: string;
+  readonly version: number;
+  readonly guestPolicy: string;
+  readonly smtAllowed: boolean;
+  readonly privilegeLevel: number;
+  readonly guestSvn: number;
+  readonly launchTcb?: string;
+  readonly isAliasChecked?: boolean;
+  readonly launchMitigations?: readonly number[];
+  readonly mitigations?: readonly number[];
+}
+interface TsmFiles {
+  mkdir(path: string): Promise<unknown>;
+  readFile(path: string): Promise<Uint8Array>;
+  writeFile(path: string, data: Uint8Array): Promise<void>;
+  rmdir(path: string): Promise<void>;
+}
+declare const VIRTUAL_MEASUREMENT = "Insecure hard-coded virtual measurement v1";
+interface VirtualClaims {
+  readonly format: "Insecure_Virtual";
+  readonly measurement: string;
+  readonly hostData: string;
+  readonly reportData: string;
+}
+type WrittenPolicy = Partial<Policy> & Pick<Policy, "hostData">;
+declare function allowancesOf(policy: Policy): Allowance[];
+declare function checkClaims(claims: Claims, policy: Policy, nodeId: string): void;
+declare function demand(policy: WrittenPolicy, verifier?: QuoteVerifier): Demand;
+declare function describeTcb(cpuid: string, tcb: string): string;
+declare function isAtLeast(cpuid: string, tcb: string, minimum: string): boolean;
+declare function knownWeakness(product: Product): string | undefined;
+declare function madeUpAmd(): MadeUpAmd;
+declare function missingRemedies(claims: SnpClaims, demanded: readonly string[], lowestTcb?: string): string[];
+declare function nodeIdOf({ reportData }: Claims): string | undefined;
+declare function parsePolicy(json: unknown): Policy;
+declare function parseQuote(json: unknown): Quote;
+declare function policyOf(claims: Claims): Policy;
+declare function processorOfRemedy(remedy: string): string | undefined;
+declare function productOf(cpuid: string): Product;
+declare function quoteOfAnswer(json: unknown): Quote;
+declare function readEndorsements(inputs: readonly (Uint8Array | string)[]): string;
+declare function readPolicy(format: QuoteFormat, rowsOf: (table: string) => Iterable<readonly [
+  Uint8Array,
+  Uint8Array
+]>): Policy;
+declare function remediesOf(claims: SnpClaims, lowestTcb?: string): string[];
+declare function remedyRow(format: QuoteFormat, remedy: string): {
+  table: string;
+  key: Uint8Array;
+  value: Uint8Array;
+};
+declare function requestQuote(files: TsmFiles, nodeId: string, options?: RequestOptions): Promise<Quote>;
+declare function tableRow(format: QuoteFormat, allowance: Allowance): {
+  table: string;
+  key: Uint8Array;
+  value: Uint8Array;
+};
+declare function unverifiedClaims(quote: Quote): SnpClaims;
+declare function validFromMs(quote: Quote): number;
+declare function verifyQuote(quote: Quote, atMs: number): Claims;
+declare function verifyReport(report: Uint8Array, endorsements: string, atMs: number): SnpClaims;
+declare const verifyVirtualQuote: QuoteVerifier;
+declare function virtualQuote(nodeId: string, hostData: string): Quote;
+declare function warningsOf(values: {
+  readonly cpuid?: string | undefined;
+  readonly hostData?: string | undefined;
+}): string[];
+
+// packages/audit
+declare const ACKNOWLEDGEABLE: readonly [
+  "changed",
+  "removed",
+  "added",
+  "late",
+  "gap",
+  "differs",
+  "undone"
+];
+type Acknowledgeable = (typeof ACKNOWLEDGEABLE)[number];
+declare class Audit {
+  readonly restored: Restored | undefined;
+  constructor(log: Log, options: OpenOptions$3, restored?: Restored);
+  record({ what, who, person, kind, data }: AuditEvent, database?: Database): Promise<void>;
+  flush(): Promise<void>;
+  baseline(onStep?: (table: string) => void): Promise<void>;
+  status(): Promise<Status>;
+  check({ lateMs, since, full }?: CheckOptions): Promise<Report$2>;
+  acknowledge(problems: readonly Acknowledgeable[], options?: Note & Pick<CheckOptions, "lateMs">): Promise<number>;
+  history(table: string, key: Key): AsyncGenerator<HistoryEvent, void>;
+  export(options?: ExportOptions): AsyncGenerator<string, void>;
+  erase(person: string, options?: EraseOptions): Promise<number>;
+  tablesWith(person: string, kind?: string): Promise<string[]>;
+  expire(options: ExpireOptions): Promise<Expiry>;
+  hold(name: string, { person, kind, table, ...note }?: Hold): Promise<void>;
+  release(name: string, options?: ReleaseOptions): Promise<void>;
+  detach(tables?: readonly string[], options?: DryRun): Promise<string[]>;
+  close(): Promise<void>;
+}
+declare class AuditError extends Error {
+  readonly name = "AuditError";
+  readonly code: AuditErrorCode;
+  constructor(code: AuditErrorCode, message: string, options?: ErrorOptions);
+}
+type AuditErrorCode = "copy" | "no-log" | "other-log" | "forbidden" | "other-release" | "ambiguous" | "held" | "incomplete" | "undone" | "no-hold" | "not-watched" | "overtaken" | "timeout";
+interface AuditEvent extends Note {
+  readonly what: string;
+  readonly person?: string;
+  readonly kind?: string;
+}
+interface AuditOptions extends CommonOptions, Omit<ConnectOptions$2, "serviceCertificate"> {
+  readonly serviceCertificate: string;
+  readonly apiKey?: string;
+}
+interface AuditSettings {
+  readonly name?: string;
+  readonly tables?: Readonly<Record<string, Watched>>;
+  readonly writers?: readonly string[];
+  readonly relays?: readonly string[];
+}
+interface CheckOptions {
+  readonly lateMs?: number | undefined;
+  readonly since?: Date | undefined;
+  readonly full?: boolean | undefined;
+}
+interface CommonOptions extends AuditSettings {
+  readonly database: Database;
+  readonly relay?: boolean;
+  readonly install?: boolean;
+  readonly restored?: (Note & DryRun) | undefined;
+  readonly databaseTimeoutMs?: number;
+  readonly onError?: (error: unknown) => void;
+  readonly onWarning?: (text: string) => void;
+}
+interface Database {
+  query(sql: string, values?: unknown[]): Promise<{
+    readonly rows: unknown[];
+  }>;
+}
+interface DryRun {
+  readonly dryRun?: boolean | undefined;
+}
+interface EmbeddedAuditOptions extends CommonOptions {
+  readonly ledger: Omit<Client, "call"> & {
+    readonly serviceCertificate: string;
+  };
+}
+interface EraseOptions extends Note, DryRun {
+  readonly kind?: string;
+  readonly withoutKind?: "erase" | "keep";
+  readonly withoutPerson?: "erase" | "keep";
+  readonly keep?: readonly (typeof KEEPABLE)[number][];
+  readonly onReport?: (erasure: Erasure) => void;
+}
+interface Erasure {
+  readonly kind: string | null;
+  readonly erased: number;
+  readonly tables: readonly TableCount[];
+  readonly left: readonly Left[];
+  readonly isComplete: boolean;
+}
+interface ExpireOptions extends Note, DryRun {
+  readonly before: Date;
+  readonly onReport?: (report: ExpiryReport) => void;
+}
+interface Expiry {
+  readonly expired: number;
+  readonly held: number;
+}
+interface ExpiryReport {
+  readonly tables: readonly TableCount[];
+  readonly heldIn: readonly TableCount[];
+  readonly rowsKeptIn: readonly TableCount[];
+}
+interface ExportOptions {
+  readonly since?: Date | undefined;
+  readonly until?: Date | undefined;
+  readonly record?: boolean | undefined;
+  readonly table?: string | undefined;
+  readonly key?: Key | undefined;
+  readonly at?: Date | "now" | undefined;
+}
+type Finding = {
+  readonly problem: "changed" | "removed" | "added" | "late" | "unerased";
+  readonly number: number;
+  readonly id?: number;
+} | {
+  readonly problem: "unwatched" | "unread" | "unerasable";
+  readonly table: string;
+} | {
+  readonly problem: "gap";
+  readonly table: string;
+  readonly since: string;
+} | {
+  readonly problem: "differs";
+  readonly table: string;
+  readonly key: string;
+  readonly how: "changed" | "added" | "removed";
+} | {
+  readonly problem: "hold" | "undone";
+  readonly number: number;
+  readonly advice: string;
+} | {
+  readonly problem: "waiting";
+  readonly since: string;
+};
+interface HistoryEvent {
+  readonly text: string;
+  readonly hasContent: boolean;
+}
+interface Hold extends Note {
+  readonly person?: string | undefined;
+  readonly kind?: string | undefined;
+  readonly table?: string | undefined;
+}
+declare const KEEPABLE: readonly [
+  "disputed",
+  "unreadable",
+  "other-key",
+  "hidden-key",
+  "shared-key",
+  "other-value",
+  "new-key",
+  "referred",
+  "undeleted",
+  "lost-link"
+];
+type Key = string | number | bigint | readonly (string | number | bigint)[];
+interface Left extends TableCount {
+  readonly events: number;
+  readonly why: keyof typeof REASONS;
+  readonly mayBeOwn: boolean;
+  readonly advice: string;
+}
+interface Log {
+  readonly name: string;
+  readonly query: Query;
+  readonly ledger: Client;
+}
+interface Note {
+  readonly who?: string;
+  readonly data?: unknown;
+}
+type OpenOptions$3 = AuditOptions | (EmbeddedAuditOptions & {
+  readonly serviceCertificate: string;
+});
+type Query = <Row>(sql: string, ...values: unknown[]) => Promise<readonly Row[]>;
+declare const REASONS: {
+  readonly "other-kind": readonly [
+    false,
+    "the value names a person of another kind there"
+  ];
+  readonly mention: readonly [
+    false,
+    'the value is only in "who" or in a foreign key, and the setting "person" does not give the rows to this person'
+  ];
+  readonly "shared-row": readonly [
+    false,
+    "this person refers to these rows, but so does another"
+  ];
+  readonly "live-row": readonly [
+    false,
+    "this person refers to these rows, and their table still has them unchanged. If they are the data of this person, delete them and erase their key"
+  ];
+  readonly unlinked: readonly [
+    false,
+    "such persons can refer to this table, but no event refers to these changed or deleted rows. If you know one as this person's, erase its key"
+  ];
+  readonly kept: readonly [
+    false,
+    "their kind or their person is not known, and you chose to keep such events"
+  ];
+  readonly ownerless: readonly [
+    true,
+    "their rows had no person directly before or after they were this person's. Say whether to erase or keep events without a person"
+  ];
+  readonly undeleted: readonly [
+    true,
+    "their rows have lost this person, and are still in the table. Delete those first, because no later erasure would find them"
+  ];
+  readonly "lost-link": readonly [
+    true,
+    "the log has rows of this table without a person, and an expiry, a restore, a migration or an equal row may have cut their link to this one. Only an expiry after their deletion removes them"
+  ];
+  readonly "unknown-kind": readonly [
+    true,
+    "nothing proves that their kind is another one. If it is the same, erase the person with that kind too"
+  ];
+  readonly "same-key": readonly [
+    true,
+    "they refer to the same key under another kind. Erase the person with that kind too"
+  ];
+  readonly "other-key": readonly [
+    true,
+    "the table names its persons by another key. If that is this person's, erase that value too"
+  ];
+  readonly "hidden-key": readonly [
+    true,
+    "the table names its persons by another key, and the log cannot show whose that is. Erase this person's values there, if it has any"
+  ];
+  readonly "shared-key": readonly [
+    true,
+    "their key has been this person's and another's. Erasing that value would take the events of both"
+  ];
+  readonly referred: readonly [
+    true,
+    'this person refers to these changed or deleted rows, and no other of that kind does. If their table has no "person", set it to their key, or to null if it has no personal data. Look at the rows, and erase their key too if they are the data of this person, such as an address'
+  ];
+  readonly lead: readonly [
+    true,
+    "they lead to the other events that are left. Deal with those, and then repeat this erasure"
+  ];
+  readonly "other-value": readonly [
+    true,
+    "the person may also have another key or spelling. If so, erase that value too"
+  ];
+  readonly "new-key": readonly [
+    true,
+    "a migration or a cascade may have changed the key of the person, but the log cannot prove it. Only if the other value is the same person, erase it too"
+  ];
+  readonly "no-person": readonly [
+    true,
+    'they have the value, but no setting says whose they are. Set "person" for the table'
+  ];
+  readonly indirect: readonly [
+    true,
+    'the table refers to rows of such persons, and has no "person". Set it to that foreign key, or to null if the table has no personal data'
+  ];
+  readonly disputed: readonly [
+    true,
+    'an earlier and the current setting of "person" give them to different persons, or only another column has this one. If that column is the right one, make it the "person"'
+  ];
+  readonly unreadable: readonly [
+    true,
+    "they have no person, and their rows do not show one. Only expiry removes them"
+  ];
+  readonly unsettled: readonly [
+    true,
+    "a migration or a gap may have changed rows of this person, and the log could not compare the table since. Deal with what a check says about it, and erase again"
+  ];
+  readonly uncommitted: readonly [
+    true,
+    "a transaction that has made events is still open. Erase again when it has ended"
+  ];
+};
+interface ReleaseOptions extends Note, DryRun {
+  readonly onReport?: (tables: readonly TableCount[]) => void;
+}
+interface Report$2 {
+  readonly events: number;
+  readonly erased: number;
+  readonly expired?: number;
+  readonly lost?: number;
+  readonly acknowledged?: number;
+  readonly problems: number;
+  readonly findings: readonly Finding[];
+  readonly uncompared?: readonly {
+    readonly table: string;
+    readonly rows: number;
+  }[];
+  readonly partial?: {
+    readonly events: number;
+    readonly newEvents: number;
+    readonly tables: readonly string[];
+    readonly restCheckedSince: string;
+  };
+}
+interface Restored {
+  readonly lost: number;
+  readonly erasedAgain: number;
+  readonly erasedAgainIn?: readonly TableCount[];
+  readonly undone?: readonly Undone[];
+}
+interface Status {
+  readonly log: string;
+  readonly recorded: number | undefined;
+  readonly problem: string | undefined;
+  readonly waiting: number;
+  readonly oldest: string | undefined;
+  readonly oldestAgeMs: number;
+  readonly isGuarded: boolean;
+  readonly tables: readonly TableStatus[];
+  readonly holds: readonly string[];
+}
+interface TableCount {
+  readonly table: string | null;
+  readonly events: number;
+}
+interface TableStatus {
+  readonly table: string;
+  readonly state: "watched" | "baseline" | "gap" | "unwatched" | "detached" | "dropped";
+  readonly omit: readonly string[];
+  readonly omitsKey: boolean;
+  readonly person: string | null;
+  readonly kind: string | null;
+  readonly kindBy?: "catalog" | "settings" | "guess";
+}
+interface Undone {
+  readonly number: number;
+  readonly what: "hold" | "release" | "watch" | "settings" | "detach" | "erase" | "expire";
+  readonly advice: string;
+}
+interface Watched {
+  readonly person?: string | null;
+  readonly kind?: string;
+  readonly omit?: readonly string[];
+  readonly reveal?: readonly string[];
+}
+declare function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promise<Audit>;
+declare function attachSql(settings: AuditSettings): string;
+declare const auditApp: App<{
+  "GET /audit/logs/:log": {
+    readonly params: {
+      log: string;
+    };
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      count: number;
+      mark: string | null;
+      indexedFrom: number | null;
+    };
+  };
+  "GET /audit/logs/:log/removals": {
+    readonly params: {
+      log: string;
+    };
+    readonly query: {
+      ranges: string;
+    };
+    readonly body: undefined;
+    readonly reply: {
+      untouched: number[];
+    };
+  };
+  "POST /audit/logs/:log": {
+    readonly params: {
+      log: string;
+    };
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: {
+      first: number;
+      digests: string[];
+      erased: number[];
+      mark?: string | undefined;
+      notices?: {
+        [x: string]: unknown;
+        number: number;
+      }[] | undefined;
+      openings?: ([
+        string,
+        string,
+        string
+      ] | null)[] | undefined;
+    };
+    readonly reply: WriteResult;
+  };
+  "GET /audit/batches": {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, {
+      first: number;
+      digests: string[];
+    }>;
+  };
+  "GET /audit/notices": {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, {
+      [x: string]: unknown;
+      number: number;
+    }[]>;
+  };
+  "GET /audit/index": {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, unknown>;
+  };
+  "GET /audit/erasures": {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, number[]>;
+  };
+}>;
+declare function auditEndpoints(rules: {
+  readonly record: Rule;
+  readonly read: Rule;
+}): {
+  "GET /audit/logs/:log": Endpoint<unknown, {
+    readonly params: {
+      log: string;
+    };
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      count: number;
+      mark: string | null;
+      indexedFrom: number | null;
+    };
+  }> & SendableResult<{
+    count: number;
+    mark: string | null;
+    indexedFrom: number | null;
+  }>;
+  "GET /audit/logs/:log/removals": Endpoint<unknown, {
+    readonly params: {
+      log: string;
+    };
+    readonly query: {
+      ranges: string;
+    };
+    readonly body: undefined;
+    readonly reply: {
+      untouched: number[];
+    };
+  }> & SendableResult<{
+    untouched: number[];
+  }>;
+  "POST /audit/logs/:log": Endpoint<unknown, {
+    readonly params: {
+      log: string;
+    };
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: {
+      first: number;
+      digests: string[];
+      erased: number[];
+      mark?: string | undefined;
+      notices?: {
+        [x: string]: unknown;
+        number: number;
+      }[] | undefined;
+      openings?: ([
+        string,
+        string,
+        string
+      ] | null)[] | undefined;
+    };
+    readonly reply: WriteResult;
+  }> & SendableResult<void>;
+  "GET /audit/batches": Endpoint<unknown, {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, {
+      first: number;
+      digests: string[];
+    }>;
+  }>;
+  "GET /audit/notices": Endpoint<unknown, {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, {
+      [x: string]: unknown;
+      number: number;
+    }[]>;
+  }>;
+  "GET /audit/index": Endpoint<unknown, {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, unknown>;
+  }>;
+  "GET /audit/erasures": Endpoint<unknown, {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, number[]>;
+  }>;
+};
+
+// packages/channel
+interface Answered {
+  readonly handshakeId: string;
+  readonly transcript: Uint8Array;
+  readonly nodeKey: PublicKey;
+}
+interface Attempt {
+  readonly handshakeId: string;
+  readonly init: Uint8Array;
+  readonly ephemeral: KeyPair;
+}
+declare class Channel extends ChannelEnd {
+  constructor(options: ChannelOptions, parts?: ChannelParts);
+}
+declare class ChannelEnd {
+  readonly peer: NodeId;
+  protected readonly exchange: Exchange;
+  protected readonly records: RecordLayer;
+  constructor(options: ChannelOptions, parts: ChannelParts);
+  get version(): ChannelState["version"];
+  get state(): ChannelStateName;
+  get isOpen(): boolean;
+  get isInExchange(): boolean;
+  get sent(): number;
+  get received(): number;
+  get recordsLeft(): number;
+  get lastError(): ChannelErrorCode | undefined;
+  get exchanges(): number;
+  get lastActivityMs(): number | undefined;
+  keyAgeMs(nowMs: number): number | undefined;
+  describe(nowMs: number): ChannelState;
+  initiate(nowMs: number): void;
+  handleFrame(payload: Uint8Array, nowMs: number, stranger?: string): FrameVerdict;
+  handleTick(nowMs: number): void;
+  seal(header: Uint8Array, nowMs: number): Uint8Array | undefined;
+  sealEncrypted(header: Uint8Array, plaintext: Uint8Array, nowMs: number): Uint8Array | "queued" | "refused";
+  open(frameType: typeof FRAME_CONSENSUS | typeof FRAME_FORWARDED, headerBytes: number, payload: Uint8Array, nowMs: number): OpenedRecord | undefined;
+  pollOutput(): ChannelOutput;
+  close(): void;
+  protected sendQueued(): void;
+  protected requestIfDue(nowMs: number): void;
+  protected arm(): void;
+}
+type ChannelErrorCode = HandshakeErrorCode | RecordErrorCode | TimeoutCode;
+interface ChannelLimits {
+  readonly rekeyAtRecords: number;
+  readonly rekeyAtAgeMs: number;
+  readonly recordsMax: number;
+  readonly failedOpensMax: number;
+  readonly queuedForwardedMax: number;
+  readonly handshakeTimeoutMs: number;
+  readonly oldReceiveKeyMs: number;
+  readonly pendingHandshakesMax: number;
+  readonly attemptsPerSecond: number;
+  readonly attemptsBurst: number;
+  readonly backoffMsMin: number;
+  readonly backoffMsMax: number;
+}
+interface ChannelOptions {
+  readonly suite: CryptoSuite;
+  readonly self: ChannelSelf;
+  readonly peer: NodeId;
+  readonly trust: ChannelTrust;
+  readonly limits?: Partial<ChannelLimits>;
+  readonly cache?: EndorsementCache;
+  readonly version?: 1 | 2;
+}
+type ChannelOutput = {
+  readonly type: "transmit";
+  readonly frameType: FrameType;
+  readonly parts: readonly Uint8Array[];
+} | {
+  readonly type: "established";
+  readonly rekeyed: boolean;
+  readonly version?: ChannelVersion;
+} | {
+  readonly type: "rejected";
+  readonly code: ChannelErrorCode;
+  readonly frameType: FrameType;
+} | {
+  readonly type: "exchange";
+  readonly step: ExchangeStep;
+  readonly version?: ChannelVersion;
+} | {
+  readonly type: "wait";
+  readonly untilMs: number;
+} | {
+  readonly type: "idle";
+};
+interface ChannelParts {
+  readonly Exchange?: typeof Exchange;
+  readonly RecordLayer?: new (limits: ChannelLimits) => RecordLayer;
+  readonly kem?: MlKem | undefined;
+}
+interface ChannelSelf {
+  readonly id: NodeId;
+  readonly keyPair: KeyPair;
+  readonly certificate: Uint8Array;
+}
+type ChannelStateName = ChannelState["state"];
+interface ChannelTrust {
+  readonly serviceCertificate: Uint8Array;
+  readonly previous?: PreviousService | undefined;
+  readonly trusted: (id: NodeId) => boolean;
+  readonly nowMs?: () => number;
+  readonly curves?: readonly Curve[];
+  readonly requirePostQuantum?: boolean | undefined;
+}
+declare class ChannelV1 extends Channel {
+  protected readonly exchange: ExchangeV1;
+  protected readonly records: RecordLayerV1;
+  constructor(options: ChannelOptions);
+  get version(): 1;
+  handleFrame(payload: Uint8Array, nowMs: number, stranger?: string): FrameVerdict;
+  open(frameType: 1 | 2, headerBytes: number, payload: Uint8Array, nowMs: number): OpenedRecord | undefined;
+  pollOutput(): ReturnType<Channel["pollOutput"]>;
+}
+type ChannelVersion = ChannelState["version"];
+type ChannelVersionNumber = 1 | 2;
+interface ConnectOptions extends ConnectionOptions {
+  readonly peer: string | readonly string[];
+  readonly connectTimeoutMs?: number | undefined;
+}
+interface Connection extends AsyncIterable<Message> {
+  readonly peer: Peer;
+  send(data: string | Uint8Array): Promise<void>;
+  sendBulk(header: string | Uint8Array, bulk: Uint8Array): Promise<void>;
+  receive(): Promise<Message | undefined>;
+  flush(): Promise<void>;
+  close(): Promise<void>;
+  abort(): void;
+}
+declare class ConnectionError extends Error {
+  readonly name = "ConnectionError";
+  readonly code: ConnectionErrorCode;
+  readonly unconfirmed: number;
+  constructor(code: ConnectionErrorCode, message: string, options?: ErrorOptions & {
+    readonly unconfirmed?: number;
+  });
+}
+type ConnectionErrorCode = "bad-credentials" | "expiring" | "cannot-listen" | "unreachable" | "untrusted" | "refused" | "incompatible" | "busy" | "interrupted" | "lost" | "peer-restarted" | "stalled" | "aborted" | "closed" | "queue-full" | "bulk-changed";
+type ConnectionEvent = {
+  readonly type: "reconnected" | "rekeyed" | "renewed" | "not-post-quantum";
+  readonly peer: Peer;
+} | {
+  readonly type: "interrupted" | "failed" | "not-renewed" | "expiring";
+  readonly peer: Peer;
+  readonly error: ConnectionError;
+} | {
+  readonly type: "turned-away";
+  readonly address: string;
+  readonly error: ConnectionError;
+};
+interface ConnectionOptions {
+  readonly host?: string | undefined;
+  readonly port: number;
+  readonly credentials: Credentials$2 | (() => Credentials$2);
+  readonly timeoutMs?: number | undefined;
+  readonly stallTimeoutMs?: number | undefined;
+  readonly rekeyAfterMs?: number | undefined;
+  readonly requirePostQuantum?: boolean | undefined;
+  readonly onEvent?: ((event: ConnectionEvent) => void) | undefined;
+}
+interface CredentialParts {
+  readonly key: Pem;
+  readonly certificate: Pem;
+  readonly authority: Pem;
+  readonly passphrase?: string | undefined;
+}
+type Credentials$2 = Pem | CredentialParts;
+declare const DEFAULT_LIMITS: ChannelLimits;
+interface DirectionSecrets {
+  readonly key: Uint8Array;
+  readonly iv: Uint8Array;
+  readonly keyId: Uint8Array;
+}
+declare class Exchange {
+  protected readonly party: Party;
+  protected readonly limits: ChannelLimits;
+  protected readonly records: RecordLayer;
+  protected readonly outputs: OutputQueue;
+  protected readonly pending: PendingHandshakes;
+  protected attempt: RunningAttempt | undefined;
+  protected unproven: UnprovenKeys | undefined;
+  protected failures: number;
+  constructor(party: Party, limits: ChannelLimits, records: RecordLayer, outputs: OutputQueue);
+  get completed(): number;
+  get version(): ChannelVersion;
+  protected get offered(): ChannelVersion;
+  get phase(): "INITIATED" | "WAITING_FOR_FINAL" | undefined;
+  get isRunning(): boolean;
+  get nextTimerMs(): number;
+  request(nowMs: number): void;
+  advance(nowMs: number): void;
+  handle(payload: Uint8Array, nowMs: number, stranger?: string): boolean;
+  handleProof(key: ReceiveKey): boolean;
+  reset(): void;
+  protected admitInit(handshakeId: string, nowMs: number, stranger: string | undefined): void;
+  protected admitAnswer(nowMs: number): void;
+  protected get goesFirst(): boolean;
+  protected sendResponse(response: Uint8Array, pending: Pending, nowMs: number): void;
+  protected sendFinal(final: Uint8Array, keys: SessionKeys, nowMs: number): void;
+  protected acceptFinal(pending: Pending): void;
+  protected switchKeys(keys: SessionKeys, nowMs: number): void;
+  protected endAll(): void;
+  protected timeOut(code: TimeoutCode, nowMs: number): void;
+  protected retryLater(nowMs: number): void;
+  protected createAttempt(): Attempt;
+  protected send(payload: Uint8Array, step: ExchangeStep, version?: 1 | 2 | 3): void;
+  protected note(step: ExchangeStep, version?: 1 | 2 | 3): void;
+}
+type ExchangeStep = "init-sent" | "init-received" | "response-sent" | "response-received" | "final-sent" | "final-received" | "confirm-sent" | "confirm-received";
+declare class ExchangeV1 extends Exchange {
+  protected readonly records: RecordLayerV1;
+  get holdsRecords(): boolean;
+  get nextTimerMs(): number;
+  advance(nowMs: number): void;
+  handle(payload: Uint8Array, nowMs: number, stranger?: string): boolean;
+  handleProof(key: ReceiveKey): boolean;
+  handleDoubt(nowMs: number): void;
+  reset(): void;
+  protected get offered(): 1;
+  protected createAttempt(): Attempt;
+  protected endAll(): void;
+}
+declare const FAILED_OPENS_MAX: number;
+type FrameVerdict = "authentic" | "unproven" | "forged";
+type Handler = (connection: Connection) => unknown;
+type HandshakeErrorCode = "truncated" | "trailing" | "too-large" | "out-of-range" | "malformed" | "unknown-kind" | "wrong-version" | "wrong-receiver" | "own-id" | "wrong-sender" | "untrusted" | "replayed-init" | "no-attempt" | "unknown-handshake" | "rate-limited" | "anchor-not-self-signed" | `certificate-${CertificateErrorCode}` | "identity-mismatch" | "bad-share" | "signature-length" | "bad-signature" | "not-post-quantum" | "collision";
+interface ListenOptions extends ConnectionOptions {
+  readonly peer?: string | readonly string[] | undefined;
+  readonly connectionsMax?: number | undefined;
+  readonly onError?: ((error: unknown, connection: Connection) => void) | undefined;
+}
+interface Listener {
+  readonly host: string;
+  readonly port: number;
+  close(): Promise<void>;
+}
+declare const MESSAGE_BYTES_MAX: number;
+interface Message {
+  readonly data: Uint8Array;
+  readonly text: string;
+  readonly bulk: Uint8Array;
+  release(): void;
+}
+interface OpenedLayer {
+  readonly header: Uint8Array;
+  readonly plaintext: Uint8Array;
+  readonly key: ReceiveKey;
+}
+interface OpenedRecord {
+  readonly header: Uint8Array;
+  readonly plaintext: Uint8Array;
+  readonly rest: Uint8Array;
+}
+declare class OutputQueue {
+  get lastError(): ChannelErrorCode | undefined;
+  push(output: PendingOutput): void;
+  shift(): PendingOutput | undefined;
+  clear(): void;
+}
+interface Party {
+  readonly suite: CryptoSuite;
+  readonly self: ChannelSelf;
+  readonly peer: NodeId;
+  readonly trust: ChannelTrust;
+  readonly cache: EndorsementCache;
+  readonly kem?: MlKem | undefined;
+  readonly keyOf?: (certificate: Uint8Array) => PublicKey;
+}
+interface Peer {
+  readonly name: string;
+  readonly hosts: readonly string[];
+  readonly fingerprint: string;
+}
+type Pem = string | Uint8Array;
+type Pending = PendingHandshake | PendingHybrid;
+interface PendingHandshake extends Answered {
+  readonly keys: SessionKeys;
+}
+declare class PendingHandshakes {
+  constructor(countMax: number, timeoutMs: number);
+  get size(): number;
+  get nextExpiryMs(): number;
+  get all(): readonly PendingHandshake[];
+  find(handshakeId: string): PendingHandshake | undefined;
+  findHybrid(handshakeId: string): PendingHybrid | undefined;
+  add(handshake: Pending, nowMs: number): void;
+  remove(handshake: Pending): void;
+  expire(nowMs: number): number;
+  clear(): void;
+}
+interface PendingHybrid extends Answered {
+  readonly curveSecret: Uint8Array;
+  readonly kemKeyPair: ReturnType<MlKem["generateKeyPair"]>;
+}
+type PendingOutput = Exclude<ChannelOutput, {
+  readonly type: "wait" | "idle";
+}>;
+interface PreviousService {
+  readonly serviceCertificate: Uint8Array;
+  readonly certificate: Uint8Array;
+}
+declare const RECORDS_MAX = 23726566;
+declare class ReceiveKey {
+  readonly handshakeId: string;
+  readonly keyId: number;
+  constructor(suite: CryptoSuite, format: RecordFormat, secrets: DirectionSecrets, handshakeId: string);
+  get lastCounter(): number;
+  get received(): number;
+  get failedOpens(): number;
+  open(frameType: FrameType, header: Uint8Array, payload: Uint8Array): Uint8Array | RecordErrorCode;
+  wipe(): void;
+}
+declare class ReceiveKeys {
+  constructor(oldKeyMs: number);
+  get newest(): ReceiveKey | undefined;
+  get size(): number;
+  get nextExpiryMs(): number;
+  find(keyId: number): ReceiveKey | undefined;
+  install(key: ReceiveKey, nowMs: number): void;
+  drop(key: ReceiveKey): void;
+  expire(nowMs: number): void;
+  clear(): void;
+}
+type RecordErrorCode = "truncated-record" | "no-keys" | "unknown-key" | "replayed-counter" | "counter-too-high" | "bad-tag";
+interface RecordFormat {
+  readonly trailerBytes: number;
+  readonly nonceBytes: number;
+  readonly aadPrefixBytes: number;
+  readonly windowRecords: number;
+  writeAadPrefix(aad: Uint8Array, frameType: FrameType): void;
+  writeNonce(nonce: Uint8Array, iv: Uint8Array, counter: number): void;
+  writeTrailer(target: Uint8Array, keyId: Uint8Array, counter: number, tag: Uint8Array): void;
+  readKeyId(payload: Uint8Array, offset: number): number;
+  readCounter(payload: Uint8Array, offset: number): number;
+  readTag(target: Uint8Array, payload: Uint8Array, offset: number): void;
+}
+declare class RecordLayer {
+  readonly format: RecordFormat;
+  protected readonly receiveKeys: ReceiveKeys;
+  protected sendKey: SendKey | undefined;
+  constructor(limits: ChannelLimits, format?: RecordFormat);
+  get isOpen(): boolean;
+  get sent(): number;
+  get received(): number;
+  get used(): number;
+  get sinceMs(): number | undefined;
+  get nextExpiryMs(): number;
+  get rekeyAtMs(): number;
+  isRekeyDue(nowMs: number): boolean;
+  switchKeys({ send, receive }: SessionKeys, nowMs: number): void;
+  seal(frameType: FrameType, header: Uint8Array, plaintext?: Uint8Array): Uint8Array | undefined;
+  open(frameType: FrameType, headerBytes: number, payload: Uint8Array, handshakeId?: string): OpenedLayer | RecordErrorCode;
+  expire(nowMs: number): void;
+  clear(): void;
+}
+declare class RecordLayerV1 extends RecordLayer {
+  isHeld: boolean;
+  constructor(limits: ChannelLimits);
+  get used(): number;
+  switchKeys(keys: SessionKeys, nowMs: number): void;
+  seal(frameType: FrameType, header: Uint8Array, plaintext?: Uint8Array): Uint8Array | undefined;
+}
+interface RunningAttempt extends Attempt {
+  readonly deadlineMs: number;
+  initRepeated: boolean;
+}
+declare class SendKey {
+  constructor(suite: CryptoSuite, format: RecordFormat, secrets: DirectionSecrets);
+  get sent(): number;
+  seal(frameType: FrameType, header: Uint8Array, plaintext?: Uint8Array<ArrayBufferLike>): Uint8Array;
+  wipe(): void;
+}
+interface SessionKeys {
+  readonly isHybrid?: boolean;
+  readonly send: SendKey;
+  readonly receive: ReceiveKey;
+}
+type TimeoutCode = "response-timeout" | "final-timeout" | "record-timeout";
+interface UnprovenKeys {
+  readonly receive: ReceiveKey;
+  readonly deadlineMs: number;
+}
+declare function connect(options: ConnectOptions): Promise<Connection>;
+declare function createCredentials<const Name extends string>(...names: readonly Name[]): Record<Name, string>;
+declare function listen(options: ListenOptions, handler: Handler): Promise<Listener>;
+
+// packages/client
+declare const ATTEMPT_TIMEOUT_MS_DEFAULT = 15000;
+type AnyClient = Omit<Client, "call">;
+interface AppendOptions extends CallOptions {
+  readonly prefix?: string | undefined;
+  readonly headers?: Headers$2 | undefined;
+}
+interface AppendedEvent<Value = unknown> {
+  readonly key: string;
+  readonly value: Value;
+  readonly caller?: string | undefined;
+  readonly isProgramsWord?: true | undefined;
+  readonly time: string;
+  readonly txId: string;
+}
+interface ApplicationClient<App> extends Omit<ProvingClient, "call">, Reporting {
+  call<Name extends keyof EndpointsOf<App>>(endpoint: Name, ...request: ArgumentsOf<RequestTo<EndpointsOf<App>[Name]>>): Promise<EndpointsOf<App>[Name] extends EndpointTypes ? EndpointsOf<App>[Name]["reply"] : never>;
+  put(key: string, value: unknown, options?: PutOptions): Promise<PutAnswer>;
+  putMany(records: readonly (readonly [
+    key: string,
+    value: unknown
+  ])[], options?: PutManyOptions): Promise<readonly PutManyResult[]>;
+  get(key: string, options?: GetOptions): Promise<RecordAnswer>;
+  remove(key: string, options?: RemoveOptions): Promise<boolean>;
+  list(options?: ListOptions): AsyncGenerator<RecordAnswer, void, undefined>;
+  history(key: string, options?: RangeOptions): AsyncGenerator<RecordChange, void, undefined>;
+  changes(options?: ChangesOptions): AsyncGenerator<RecordsChange, void, undefined>;
+}
+type ArgumentsOf<Request> = Partial<Request> extends Request ? [
+  request?: Request
+] : [
+  request: Request
+];
+type At = Date | string;
+interface AtOptions extends CallOptions {
+  readonly onMigration?: ((name: string) => void) | undefined;
+}
+declare class Auditor {
+  constructor(client: Omit<Client, "call">, options?: AuditorOptions);
+  save(): string | undefined;
+  check(options?: CallOptions): Promise<ConsistencyFacts>;
+  confirm(receipt: Uint8Array | string, options?: ConfirmOptions): Promise<ConfirmedReceipt & {
+    readonly consistency: string;
+  }>;
+  consistency(txId: string, options?: CallOptions & {
+    readonly to?: string | undefined;
+  }): Promise<VerifiedConsistency>;
+}
+interface AuditorOptions extends TrustOptions {
+  readonly saved?: string | undefined;
+}
+declare const BACKOFF_MS_MAX = 2000;
+declare const BACKOFF_MS_MIN = 50;
+type BatchRecord<Value = unknown> = readonly [
+  key: string,
+  value: Value
+] | {
+  readonly key: string;
+  readonly value: Value;
+  readonly if?: string | undefined;
+} | {
+  readonly key: string;
+  readonly remove: true;
+  readonly if?: string | undefined;
+};
+interface CallOptions {
+  readonly signal?: AbortSignal | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly as?: NamedCaller | undefined;
+}
+interface CallRequest extends CallOptions {
+  readonly params?: Readonly<Record<string, string>> | undefined;
+  readonly query?: Readonly<Record<string, string | readonly string[] | undefined>> | undefined;
+  readonly headers?: Headers$2 | undefined;
+  readonly body?: unknown;
+}
+interface ChangesOptions extends RangeOptions {
+  readonly prefix?: string | undefined;
+}
+interface Client {
+  readonly serviceCertificate?: string | undefined;
+  call(endpoint: string, request?: CallRequest): Promise<unknown>;
+  put(key: string, value: unknown, options?: PutOptions): Promise<PutAnswer>;
+  putMany(records: readonly (readonly [
+    key: string,
+    value: unknown
+  ])[], options?: PutManyOptions): Promise<readonly PutManyResult[]>;
+  get(key: string, options?: GetOptions): Promise<RecordAnswer>;
+  remove(key: string, options?: RemoveOptions): Promise<boolean>;
+  list(options?: ListOptions): AsyncGenerator<RecordAnswer, void, undefined>;
+  status(txId: string, options?: CallOptions): Promise<TxStatus>;
+  waitForCommit(txId: string, options?: CallOptions): Promise<void>;
+  receipt(txId: string, options?: ReceiptOptions): Promise<VerifiedReceipt>;
+  history(key: string, options?: RangeOptions): AsyncGenerator<RecordChange, void, undefined>;
+  changes(options?: ChangesOptions): AsyncGenerator<RecordsChange, void, undefined>;
+  entries(options?: RangeOptions): AsyncGenerator<HistoricalEntry, void, undefined>;
+  entry(txId: string, options?: CallOptions): Promise<HistoricalEntry>;
+  state(options?: CallOptions): Promise<NodeState>;
+  network(options?: CallOptions): Promise<NetworkState>;
+  governance(options?: CallOptions): Promise<GovernanceState>;
+  ballot(ballot: Ballot, options?: CallOptions): Promise<BallotAnswer>;
+  close(): void;
+}
+interface ClientCertificate {
+  readonly certificate: string;
+  readonly privateKey: string;
+  readonly passphrase?: string | undefined;
+}
+declare class ClientError extends Error {
+  readonly name = "ClientError";
+  readonly code: ClientErrorCode;
+  readonly retryable: boolean;
+  readonly status: number | undefined;
+  readonly txId: string | undefined;
+  constructor(code: ClientErrorCode, message: string, details: ClientErrorDetails);
+}
+type ClientErrorCode = ErrorCode | "unreachable" | "bad-answer" | "bad-receipt" | "untrusted" | "aborted" | "no-ledger" | "storage-failed" | "other-app" | "not-embedded";
+interface ClientErrorDetails extends ErrorOptions {
+  readonly retryable: boolean;
+  readonly status?: number | undefined;
+  readonly txId?: string | undefined;
+}
+interface ClientOptions extends Pick<ConnectOptions$2, "urls" | "timeoutMs" | "attemptTimeoutMs" | "follow" | "random" | "clock"> {
+  readonly fetch: (url: string, init: FetchInit) => Promise<FetchAnswer | TextAnswer>;
+  readonly isFatal?: (error: unknown) => boolean;
+}
+interface Clock {
+  nowMs(): number;
+  after(ms: number, callback: () => void, isBackground?: boolean): () => void;
+}
+interface ConfirmOptions extends CallOptions {
+  readonly claims?: Uint8Array | undefined;
+}
+interface ConfirmOptions$2 extends CallOptions {
+  readonly endpoint?: string | undefined;
+}
+interface ConnectOptions$2 {
+  readonly urls: readonly string[];
+  readonly serviceCertificate?: string | undefined;
+  readonly clientCertificate?: ClientCertificate | undefined;
+  readonly attested?: ((answer: unknown, nodeId: string, atMs: number) => void) | undefined;
+  readonly headers?: (() => Headers$2) | undefined;
+  readonly numbers?: "exact" | undefined;
+  readonly gather?: boolean | undefined;
+  readonly schema?: Schema | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly attemptTimeoutMs?: number | undefined;
+  readonly follow?: boolean | undefined;
+  readonly fetch?: Fetch | undefined;
+  readonly random?: (() => number) | undefined;
+  readonly clock?: Clock | undefined;
+}
+interface CursorStore {
+  load(): Promise<string | null | undefined>;
+  save(cursor: string): Promise<unknown>;
+}
+interface Database$2 {
+  query(text: string, values?: (string | null)[]): Promise<{
+    readonly rows: readonly unknown[];
+  }>;
+}
+declare class DeliveryError extends Error {
+  readonly name = "DeliveryError";
+  readonly code: DeliveryErrorCode;
+  readonly retryable: boolean;
+  readonly retryAfterMs: number;
+  constructor(code: DeliveryErrorCode, message: string, { retryable, retryAfterMs }: {
+    readonly retryable: boolean;
+    readonly retryAfterMs?: number;
+  });
+}
+type DeliveryErrorCode = "unreachable" | "timeout" | "refused" | "bad-cursor";
+type Demands = Pick<VerifyOptions$2, "asked" | "level" | "acceptedRecoveries" | "witnesses" | "isKnownViewer">;
+interface Distrust {
+  readonly mayEnd: boolean;
+  readonly reason: string;
+}
+interface EventsOptions extends Omit<CallOptions, "as"> {
+  readonly caller?: string | undefined;
+  readonly prefix?: string | undefined;
+  readonly from?: Date | undefined;
+  readonly to?: Date | undefined;
+  readonly newestFirst?: boolean | undefined;
+  readonly limit?: number | undefined;
+  readonly after?: string | undefined;
+}
+interface ExportOptions$2 extends CallOptions {
+  readonly since: Date;
+  readonly until: Date;
+  readonly prefix?: string | undefined;
+  readonly endpoint?: string | undefined;
+  readonly record?: boolean | undefined;
+}
+interface ExportPage<Facts = ExportFacts> {
+  readonly page: string;
+  readonly changes: readonly ProvenChange[];
+  readonly time: number | undefined;
+  readonly facts: Facts | undefined;
+}
+type Fetch = (url: string, init: FetchInit) => Promise<FetchAnswer>;
+interface FetchAnswer {
+  readonly status: number;
+  readonly headers: Iterable<readonly [
+    name: string,
+    value: string
+  ]>;
+  arrayBuffer(): Promise<ArrayBuffer>;
+}
+interface FetchInit {
+  readonly method: string;
+  readonly headers: Record<string, string>;
+  readonly body?: string;
+  readonly signal: AbortSignal;
+  readonly redirect: "manual";
+}
+interface FollowOptions {
+  readonly serviceCertificate: string;
+  readonly crypto?: ReceiptCrypto | undefined;
+  readonly endpoint?: string | undefined;
+  readonly prefix?: string | undefined;
+  readonly from?: number | undefined;
+  readonly after?: string | undefined;
+  readonly watch?: boolean | undefined;
+  readonly signal?: AbortSignal | undefined;
+  readonly timeoutMs?: number | undefined;
+  readonly retryForMs?: number | undefined;
+  readonly onRetry?: ((error: DeliveryError | ClientError, pauseMs: number) => void) | undefined;
+  readonly clock?: Clock | undefined;
+}
+interface FollowedTransaction {
+  readonly txId: string;
+  readonly time?: string;
+  readonly caller?: string;
+  readonly before?: string;
+  readonly stored?: true;
+  readonly writes: readonly (readonly [
+    key: unknown,
+    value: unknown
+  ])[];
+  readonly removes: readonly unknown[];
+}
+interface GetOptions extends CallOptions {
+  readonly consistency?: "linearizable" | "serializable" | undefined;
+}
+interface ListOptions extends CallOptions {
+  readonly prefix?: string | undefined;
+  readonly after?: string | undefined;
+  readonly order?: "ascending" | "descending" | undefined;
+}
+type NamedCaller = string | {
+  readonly id: string;
+  readonly roles?: readonly string[] | undefined;
+};
+type OpenSocket = (url: string, handlers: SocketHandlers) => Socket;
+type Part<Name extends string, T> = [
+  keyof T
+] extends [
+  never
+] ? {
+  readonly [Key in Name]?: T & undefined;
+} : Partial<T> extends T ? {
+  readonly [Key in Name]?: T | undefined;
+} : {
+  readonly [Key in Name]: T;
+};
+interface Platform {
+  readonly openSocket: OpenSocket;
+  readonly fetch: Fetch;
+  readonly afterTurn: (callback: () => void) => void;
+  readonly clock?: Clock;
+  readonly pageOrigin?: string | undefined;
+  readonly distrust: (error: unknown) => Distrust | undefined;
+  readonly attests?: boolean;
+  readonly folder?: {
+    readonly path: string;
+    headersFor(caller: NamedCaller): Record<string, string>;
+    readonly explain?: (error: ClientError) => ClientError;
+  };
+  close(): void;
+}
+type ProofKind = "proof" | "audit-file" | "state-file";
+interface ProofRequest extends CallOptions, TrustOptions {
+  readonly at?: At | undefined;
+  readonly record?: boolean | undefined;
+  readonly callers?: boolean | undefined;
+}
+declare class Proofs {
+  constructor(client: Omit<Client, "call">, options?: ProofsOptions);
+  at(subject: Subject, at: At, { onMigration, ...options }?: AtOptions): Promise<TimedChange | undefined>;
+  history(subject: Subject, options?: RangeOptions): AsyncGenerator<TimedChange, void, undefined>;
+  proof(subject: Subject, options?: CallOptions & {
+    readonly at?: At | undefined;
+  }): Promise<VerifiedProof>;
+  endOfPeriod(options?: CallOptions & {
+    readonly until?: Date | undefined;
+  }): Promise<Date>;
+  pages({ since, until, ...options }: ExportOptions$2): AsyncGenerator<ExportPage, void>;
+  state({ at, ...options }: StateOptions): AsyncGenerator<ExportPage<StateFacts>, void>;
+  callers(options: Omit<ExportOptions$2, "since" | "prefix" | "endpoint">): AsyncGenerator<ExportPage, void>;
+  verify(file: Uint8Array | string, { asked, level, acceptedRecoveries, witnesses, isKnownViewer, ...options }?: ConfirmOptions$2 & Demands): Promise<Verdict$3<ProofKind>>;
+  confirm<Facts>(proof: Uint8Array | string, check: (options: ProofOptions) => Promise<Facts>, { endpoint, ...options }?: ConfirmOptions$2): Promise<Facts>;
+}
+type ProofsOptions = TrustOptions;
+interface ProvingClient extends Client {
+  proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof>;
+}
+interface PutAnswer {
+  readonly txId: string;
+  readonly status: "committed" | "pending";
+  readonly created: boolean;
+  readonly unchanged?: true;
+}
+interface PutManyOptions extends CallOptions {
+  readonly if?: "absent" | undefined;
+  readonly atomic?: boolean | undefined;
+}
+type PutManyResult = {
+  readonly result: "written" | "unchanged";
+  readonly txId: string;
+} | {
+  readonly result: "conflict";
+};
+interface PutOptions extends CallOptions {
+  readonly commit?: "committed" | "async" | undefined;
+  readonly if?: string | undefined;
+}
+interface RangeOptions extends CallOptions {
+  readonly from?: number | undefined;
+  readonly after?: string | undefined;
+  readonly onRecovery?: ((txId: string) => void) | undefined;
+  readonly positions?: boolean | undefined;
+  readonly to?: number | undefined;
+  readonly consistency?: "linearizable" | "serializable" | undefined;
+  readonly newestFirst?: boolean | undefined;
+  readonly watch?: boolean | undefined;
+  readonly pageSize?: number | undefined;
+}
+interface ReceiptChecks extends TrustOptions {
+  readonly serviceCertificate: string;
+  readonly claims?: Uint8Array | undefined;
+}
+type ReceiptForm = "json" | "cose";
+interface ReceiptOptions extends CallOptions, Omit<ReceiptChecks, "serviceCertificate"> {
+  readonly serviceCertificate?: string | undefined;
+  readonly form?: ReceiptForm | undefined;
+}
+type RecordChange = KeyHistoryPage["changes"][number];
+type RecordsChange = RecordsHistoryPage["transactions"][number];
+interface RecordsClient<Input = unknown, Output = Input> extends ProvingClient, Reporting {
+  append(value: Input, options?: AppendOptions): Promise<{
+    readonly key: string;
+    readonly txId: string;
+  }>;
+  events(options?: EventsOptions): AsyncGenerator<AppendedEvent<Stored<Output>>, void, undefined>;
+  put(key: string, value: Input, options?: PutOptions): Promise<PutAnswer>;
+  putMany(records: readonly (readonly [
+    key: string,
+    value: Input
+  ])[], options?: PutManyOptions): Promise<readonly PutManyResult[]>;
+  putMany(records: readonly BatchRecord<Input>[], options?: PutManyOptions): Promise<readonly PutManyResult[]>;
+  get(key: string, options?: GetOptions): Promise<TypedRecord<Output>>;
+  list(options?: ListOptions): AsyncGenerator<TypedRecord<Output>, void, undefined>;
+}
+interface RemoveOptions extends CallOptions {
+  readonly if?: string | undefined;
+}
+interface ReportOptions extends CallOptions, TrustOptions {
+  readonly from?: Date | undefined;
+  readonly to?: Date | undefined;
+  readonly prefix?: string | undefined;
+  readonly title?: string | undefined;
+  readonly issuer?: string | undefined;
+  readonly record?: boolean | undefined;
+  readonly callers?: boolean | undefined;
+  readonly endpoint?: string | undefined;
+  readonly checkpoints?: {
+    readonly log: LogSource;
+    readonly policy?: string | undefined;
+  } | false | undefined;
+  readonly onPage?: ((page: {
+    readonly changes: readonly ProvenChange[];
+    readonly time: number | undefined;
+    readonly facts: ExportFacts | undefined;
+  }) => void) | undefined;
+}
+type ReportStream = ReadableStream<Uint8Array> & AsyncIterable<Uint8Array>;
+interface Reporting {
+  report(options?: ReportOptions): Promise<ReportStream>;
+}
+type RequestTo<Endpoint> = Endpoint extends EndpointTypes ? Pick<CallRequest, "headers" | keyof CallOptions> & Part<"params", Endpoint["params"]> & Part<"query", Endpoint["query"]> & Part<"body", Endpoint["body"]> : never;
+declare class ServiceClient implements RecordsClient {
+  readonly serviceCertificate: string | undefined;
+  constructor(options: ConnectOptions$2, platform: Platform);
+  call(endpoint: string, request?: CallRequest): Promise<unknown>;
+  close(): void;
+  protected get confirmed(): string | undefined;
+  protected finishWrites(): Promise<readonly unknown[]>;
+  put(key: string, value: unknown, options?: PutOptions): Promise<PutAnswer>;
+  putMany(records: readonly BatchRecord[], options?: PutManyOptions): Promise<readonly PutManyResult[]>;
+  append(value: unknown, options?: AppendOptions): Promise<{
+    key: string;
+    txId: string;
+  }>;
+  events(options?: EventsOptions): AsyncGenerator<AppendedEvent, void, undefined>;
+  report(_options?: ReportOptions): Promise<ReportStream>;
+  get(key: string, options?: GetOptions): Promise<RecordAnswer>;
+  remove(key: string, options?: RemoveOptions): Promise<boolean>;
+  list(options?: ListOptions): AsyncGenerator<RecordAnswer, void, undefined>;
+  status(txId: string, options?: CallOptions): Promise<TxStatus>;
+  waitForCommit(txId: string, options?: CallOptions): Promise<void>;
+  receipt(txId: string, options?: ReceiptOptions): Promise<VerifiedReceipt>;
+  proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof>;
+  history(key: string, options?: RangeOptions): AsyncGenerator<RecordChange, void, undefined>;
+  changes(options?: ChangesOptions): AsyncGenerator<RecordsChange, void, undefined>;
+  entries(options?: RangeOptions): AsyncGenerator<HistoricalEntry, void, undefined>;
+  entry(txId: string, options?: CallOptions): Promise<HistoricalEntry>;
+  state(options?: CallOptions): Promise<NodeState>;
+  network(options?: CallOptions): Promise<NetworkState>;
+  governance(options?: CallOptions): Promise<GovernanceState>;
+  ballot(ballot: Ballot, options?: CallOptions): Promise<BallotAnswer>;
+}
+interface Socket {
+  send(bytes: Uint8Array): void;
+  close(): void;
+}
+interface SocketEnd {
+  readonly isRefusal: boolean;
+  readonly cause?: unknown;
+}
+interface SocketHandlers {
+  opened(lastCommit?: string): void;
+  received(bytes: Uint8Array): void;
+  closed(end: SocketEnd): void;
+}
+interface StateOptions extends Omit<ExportOptions$2, "since" | "until" | "record"> {
+  readonly at: Date;
+}
+type Stored<T> = T extends string | number | boolean | null | undefined ? T : T extends bigint | Decimal ? T | bigint | number : T extends {
+  toJSON(): infer Json;
+} ? Json : T extends readonly (infer Item)[] ? Item[] extends T ? Stored<Item>[] : {
+  [Index in keyof T]: Stored<T[Index]>;
+} : T extends object ? {
+  [Name in keyof T]: Stored<T[Name]>;
+} : T;
+type Subject = string | {
+  readonly endpoint: string;
+};
+declare const TIMEOUT_MS_DEFAULT = 30000;
+interface TableOptions extends FollowOptions {
+  readonly database: Database$2;
+  readonly table: string;
+}
+interface TextAnswer {
+  readonly status: number;
+  text(): Promise<string>;
+  arrayBuffer?(): Promise<ArrayBuffer>;
+}
+type TimedChange = RecordChange;
+interface TrustOptions {
+  readonly serviceCertificate?: string | undefined;
+  readonly crypto?: ReceiptCrypto | undefined;
+}
+type TypedRecord<Output> = Omit<RecordAnswer, "value"> & {
+  readonly value: Stored<Output>;
+};
+declare const URLS_MAX = 64;
+interface VerifiedConsistency {
+  readonly receipt: string;
+  readonly facts: ConsistencyFacts;
+}
+interface VerifiedProof {
+  readonly proof: string;
+  readonly facts: ProofFacts;
+  readonly verdict: Valid<"proof">;
+}
+interface VerifiedReceipt {
+  readonly receipt: Uint8Array;
+  readonly facts: ReceiptFacts;
+  readonly verdict: Valid<"receipt">;
+}
+interface WebhookOptions extends FollowOptions {
+  readonly url: string;
+  readonly secret: string | readonly string[];
+  readonly cursor: string | CursorStore;
+}
+declare function connect$2<Input, Output>(options: ConnectOptions$2 & {
+  readonly schema: Schema<Input, Output>;
+}): RecordsClient<Input, Output>;
+declare function connect$2(options: ConnectOptions$2): RecordsClient;
+declare function connect$2<App>(options: ConnectOptions$2): ApplicationClient<App>;
+declare function createClient({ fetch, isFatal, follow, ...options }: ClientOptions): Client;
+declare function followToTable(client: AnyClient, options: TableOptions): Promise<void>;
+declare function followToWebhook(client: AnyClient, options: WebhookOptions): Promise<void>;
+
+// packages/consensus
+interface Configuration {
+  readonly seqno: Seqno;
+  readonly nodes: readonly NodeId[];
+}
+type Durability = "ephemeral" | "durable";
+interface Entry {
+  readonly seqno: Seqno;
+  readonly view: View;
+  readonly isSignature: boolean;
+  readonly bytes: number;
+  readonly configuration?: readonly NodeId[] | undefined;
+  readonly retired?: readonly NodeId[] | undefined;
+  readonly spares?: readonly NodeId[] | undefined;
+}
+interface HardState {
+  readonly view: View;
+  readonly votedFor: NodeId | undefined;
+  readonly promisedMs?: number;
+}
+type Input<E extends Entry = Entry> = {
+  readonly type: "tick";
+} | {
+  readonly type: "message";
+  readonly from: NodeId;
+  readonly message: ConsensusMessage;
+  readonly entries?: readonly E[];
+} | {
+  readonly type: "replicate";
+  readonly view: View;
+  readonly entries: readonly E[];
+} | {
+  readonly type: "flush";
+} | {
+  readonly type: "persisted";
+  readonly token: number;
+} | {
+  readonly type: "loaded";
+  readonly token: number;
+  readonly from: Seqno;
+  readonly entryBytes: readonly number[];
+} | {
+  readonly type: "start";
+} | {
+  readonly type: "join";
+  readonly seqno: Seqno;
+  readonly view: View;
+  readonly viewHistory: readonly ViewStart[];
+  readonly configurations?: readonly Configuration[];
+} | {
+  readonly type: "read";
+  readonly token: number;
+} | {
+  readonly type: "promise";
+  readonly from: NodeId;
+  readonly promise: LeasePromise;
+} | {
+  readonly type: "learners";
+  readonly nodes: readonly NodeId[];
+} | {
+  readonly type: "peer-down";
+  readonly node: NodeId;
+} | {
+  readonly type: "transfer";
+  readonly to: NodeId;
+} | {
+  readonly type: "nominate";
+} | {
+  readonly type: "start-ticking";
+};
+interface LeasePromise {
+  readonly view: View;
+  readonly round: number;
+  readonly forMs: number;
+}
+declare class LogReplay {
+  constructor(id: NodeId, base?: Omit<RestoredState, "hardState">);
+  handleEntry(entry: Entry): void;
+  restoredState(hardState: HardState, commitSeqno: Seqno): RestoredState;
+}
+type Output<E extends Entry = Entry> = {
+  readonly type: "append";
+  readonly entries: readonly E[];
+} | {
+  readonly type: "rollback";
+  readonly to: Seqno;
+} | {
+  readonly type: "persist";
+  readonly token: number;
+  readonly hardState?: HardState;
+} | {
+  readonly type: "commit";
+  readonly seqno: Seqno;
+} | {
+  readonly type: "role";
+  readonly role: Role;
+  readonly view: View;
+  readonly primary: NodeId | undefined;
+} | {
+  readonly type: "cleanup-retired";
+  readonly nodes: readonly NodeId[];
+} | {
+  readonly type: "peers";
+  readonly nodes: readonly NodeId[];
+} | {
+  readonly type: "send";
+  readonly to: NodeId;
+  readonly message: ConsensusMessage;
+} | {
+  readonly type: "load";
+  readonly token: number;
+  readonly to: NodeId;
+  readonly from: Seqno;
+  readonly through: Seqno;
+  readonly bytesMax: number;
+} | {
+  readonly type: "read-ready";
+  readonly token: number;
+  readonly seqno: Seqno;
+} | {
+  readonly type: "read-refused";
+  readonly token: number;
+  readonly reason: ReadRefusal;
+} | {
+  readonly type: "transfer";
+  readonly to: NodeId;
+  readonly outcome: TransferOutcome;
+} | {
+  readonly type: "view-refused";
+  readonly from: NodeId;
+  readonly view: View;
+} | {
+  readonly type: "wait";
+  readonly untilMs: number;
+};
+interface OwnRetirement {
+  readonly removedSeqno: Seqno;
+  readonly signedSeqno: Seqno | undefined;
+  readonly phase: RetirementPhase;
+}
+interface PeerProgress {
+  sentSeqno: Seqno;
+  matchSeqno: Seqno;
+  lastAckMs: number;
+  round: Round$2 | undefined;
+}
+interface PeerState extends Readonly<PeerProgress> {
+  readonly node: NodeId;
+}
+declare const RECOMMENDED_OPTIONS: Required<Pick<ReplicaOptions, RecommendedName>>;
+type ReadRefusal = "not-primary" | "primary-changed" | "too-many";
+type RecommendedName = "durability" | "preVote" | "leaderStickiness" | "skipsStalls" | "tellRetired" | "eagerSend" | "messageBytesMax" | "inFlightBytesMax";
+interface ReplayOptions {
+  readonly id: NodeId;
+  readonly hardState: HardState;
+  readonly commitSeqno: Seqno;
+  readonly entries: Iterable<Entry>;
+  readonly base?: RestoredState;
+}
+declare class Replica<E extends Entry = Entry> {
+  constructor(options: ReplicaOptions<E>);
+  get id(): NodeId;
+  get view(): View;
+  get votedFor(): NodeId | undefined;
+  get role(): Role;
+  get primary(): NodeId | undefined;
+  get ticking(): boolean;
+  get lastSeqno(): Seqno;
+  get commitSeqno(): Seqno;
+  get lastCommittableSeqno(): Seqno;
+  get committableSeqnos(): readonly Seqno[];
+  get durableSeqno(): Seqno;
+  get viewHistory(): readonly ViewStart[];
+  get configurations(): readonly Configuration[];
+  get activeNodes(): readonly NodeId[];
+  get retirementPhase(): RetirementPhase | undefined;
+  get removedNodes(): readonly NodeId[];
+  get shouldSign(): boolean;
+  get transferringTo(): NodeId | undefined;
+  get mayStart(): boolean;
+  get atCapacity(): boolean;
+  get peers(): readonly PeerState[];
+  get promise(): LeasePromise | undefined;
+  viewAt(seqno: Seqno): View;
+  status(txId: TxId): TxStatus;
+  handle(input: Input<E>, nowMs: number): void;
+  pollOutput(): Output<E> | undefined;
+}
+interface ReplicaOptions<E extends Entry = Entry> {
+  readonly id: NodeId;
+  readonly random: (max: number) => number;
+  readonly durability: Durability;
+  readonly electionTimeoutMs?: number;
+  readonly heartbeatMs?: number;
+  readonly patienceMs?: number;
+  readonly skipsStalls?: boolean;
+  readonly preVote?: boolean;
+  readonly leaderStickiness?: boolean;
+  readonly eagerSend?: boolean;
+  readonly tellRetired?: boolean;
+  readonly uncommittedMax?: number;
+  readonly messageBytesMax?: number;
+  readonly inFlightBytesMax?: number;
+  readonly isInMemory?: (seqno: Seqno) => boolean;
+  readonly readLease?: {
+    readonly clockDriftMax: number;
+    readonly clockStepMs?: number;
+    readonly needsPromises?: boolean;
+  };
+  readonly take?: (entry: E, from: NodeId) => boolean;
+  readonly restored?: RestoredState;
+  readonly nowMs?: number;
+}
+interface RestoredState {
+  readonly hardState: HardState;
+  readonly viewHistory: readonly ViewStart[];
+  readonly lastSeqno: Seqno;
+  readonly commitSeqno: Seqno;
+  readonly signatures: readonly Seqno[];
+  readonly configurations: readonly Configuration[];
+  readonly removed?: readonly NodeId[];
+  readonly secondEntries?: readonly SecondEntry[];
+  readonly isRetired?: true;
+  readonly entryBytes?: readonly number[];
+}
+type RetirementPhase = "ordered" | "signed" | "completed" | "retired-committed";
+type Role = "none" | "backup" | "pre-vote-candidate" | "candidate" | "primary";
+interface Round$2 {
+  readonly number: number;
+  readonly startedMs: number;
+}
+interface SecondEntry {
+  readonly seqno: Seqno;
+  readonly retired: readonly NodeId[];
+  readonly spares: readonly NodeId[];
+}
+type TransferOutcome = "completed" | "another-elected" | "timed-out" | "not-primary" | "is-primary" | "not-a-member" | "in-progress" | "lease";
+interface ViewStart {
+  readonly view: View;
+  readonly seqno: Seqno;
+}
+declare function reachOf(from: View): View;
+declare function replayLog({ id, hardState, commitSeqno, entries, base }: ReplayOptions): RestoredState;
+
+// packages/crypto
+declare const AEAD_KEY_BYTES = 32;
+declare const AEAD_NONCE_BYTES_MAX = 128;
+declare const AEAD_NONCE_BYTES_MIN = 8;
+declare const AEAD_TAG_BYTES = 16;
+interface AeadKey {
+  seal(nonce: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): SealedBytes;
+  open(nonce: Uint8Array, aad: Uint8Array, ciphertext: Uint8Array, tag: Uint8Array): Uint8Array | undefined;
+}
+interface AuthorityReference {
+  readonly keyId: Uint8Array | undefined;
+  readonly issuerDers: readonly Uint8Array[] | undefined;
+  readonly serialNumber: Uint8Array | undefined;
+}
+interface Block {
+  readonly label: string;
+  readonly der: Uint8Array;
+  readonly dekInfo?: string | undefined;
+}
+declare const CERTIFICATE_BYTES_MAX = 8192;
+interface Certificate extends Omit<CertificateFields, "spki"> {
+  readonly der: Uint8Array;
+  readonly publicKey: PublicKey;
+}
+declare class CertificateError extends Error {
+  readonly name = "CertificateError";
+  readonly code: CertificateErrorCode;
+  readonly rule?: string;
+  constructor(code: CertificateErrorCode, options?: ErrorOptions & {
+    readonly rule?: string;
+  });
+}
+type CertificateErrorCode = "too-large" | "malformed" | "not-canonical" | "unsupported-version" | "unsupported-algorithm" | "unsupported-curve" | "bad-public-key" | "bad-validity" | "duplicate-extension" | "bad-extension" | "unknown-critical-extension" | "anchor-not-ca" | "not-end-entity" | "wrong-usage" | "issuer-mismatch" | "authority-key-mismatch" | "bad-signature" | "not-yet-valid" | "expired";
+interface CertificateExtension {
+  readonly oid: string;
+  readonly critical: boolean;
+  readonly known: boolean;
+}
+interface CertificateFields {
+  readonly tbs: Uint8Array;
+  readonly signature: Uint8Array;
+  readonly signatureHash: "SHA-256" | "SHA-384";
+  readonly serialNumber: Uint8Array;
+  readonly spki: Uint8Array;
+  readonly subject: string;
+  readonly issuer: string;
+  readonly subjectDer: Uint8Array;
+  readonly issuerDer: Uint8Array;
+  readonly notBefore: Date;
+  readonly notAfter: Date;
+  readonly isCa: boolean;
+  readonly keyUsage: readonly KeyUsageName[] | undefined;
+  readonly extendedKeyUsage: readonly string[] | undefined;
+  readonly hosts: readonly string[];
+  readonly subjectKeyId: Uint8Array | undefined;
+  readonly authority: AuthorityReference;
+  readonly extensions: readonly CertificateExtension[];
+}
+interface CertificateTimes {
+  readonly notBefore: Date;
+  readonly notAfter: Date;
+}
+declare class CryptoError extends Error {
+  readonly name = "CryptoError";
+  readonly code: CryptoErrorCode;
+  constructor(code: CryptoErrorCode, what: string);
+}
+type CryptoErrorCode = "malformed" | "not-canonical" | "unsupported-algorithm" | "unsupported-curve" | "bad-point" | "bad-scalar" | "key-mismatch" | "bad-signature";
+interface CryptoSuite {
+  readonly name: string;
+  randomBytes(length: number): Uint8Array;
+  sha256(...parts: readonly Uint8Array[]): Uint8Array;
+  sha256Stream(): HashStream;
+  sha384(...parts: readonly Uint8Array[]): Uint8Array;
+  hmacSha256(key: Uint8Array, message: Uint8Array): Uint8Array;
+  hkdfExtract(hash: HashName, salt: Uint8Array, inputKeyMaterial: Uint8Array): Uint8Array;
+  hkdfExpand(hash: HashName, pseudorandomKey: Uint8Array, info: Uint8Array, length: number): Uint8Array;
+  generateKeyPair(curve: Curve): KeyPair;
+  importPrivateKey(pkcs8: Uint8Array): KeyPair;
+  exportPrivateKey(key: PrivateKey): Uint8Array;
+  importPublicKey(spki: Uint8Array): PublicKey;
+  importPoint(curve: Curve, point: Uint8Array): PublicKey;
+  sign(key: PrivateKey, message: Uint8Array, hash?: HashName): Uint8Array;
+  verify(key: PublicKey, message: Uint8Array, signature: Uint8Array, hash?: HashName): boolean;
+  agree(own: PrivateKey, peer: PublicKey): Uint8Array;
+  readonly mlKem?: MlKem | undefined;
+  aead(key: Uint8Array): AeadKey;
+  sealingStream(key: Uint8Array, nonce: Uint8Array): SealingStream;
+  openingStream(key: Uint8Array, nonce: Uint8Array, tag: Uint8Array): OpeningStream;
+  wipe(secret: Uint8Array | PrivateKey | AeadKey): void;
+  equal(a: Uint8Array, b: Uint8Array): boolean;
+}
+type Curve = "P-384" | "P-256";
+declare class DerReader {
+  constructor(bytes: Uint8Array);
+  get isAtEnd(): boolean;
+  has(tag: number): boolean;
+  get tag(): number;
+  element(tag: number): Uint8Array;
+  contents(tag: number): Uint8Array;
+  enter(tag: number): DerReader;
+  flag(): boolean;
+  bits(): Uint8Array;
+  objectId(): string;
+  end(): void;
+}
+interface EndorseOptions extends SubjectOptions {
+  readonly publicKey: PublicKey;
+}
+declare class EndorsementCache {
+  constructor(entriesMax?: number);
+  get size(): number;
+  get(suite: CryptoSuite, leafDer: Uint8Array, serviceDer: Uint8Array): VerifiedPair | undefined;
+  add(suite: CryptoSuite, leafDer: Uint8Array, serviceDer: Uint8Array, pair: VerifiedPair): void;
+  anchor(suite: CryptoSuite, serviceDer: Uint8Array): Certificate;
+  clear(): void;
+}
+interface EndorsementOptions {
+  readonly nowMs?: number;
+  readonly curves?: readonly Curve[];
+  readonly cache?: EndorsementCache;
+}
+type HashName = "SHA-256" | "SHA-384";
+interface HashStream {
+  update(piece: Uint8Array): void;
+  digest(): Uint8Array;
+}
+type Input$3 = Uint8Array | string;
+declare class InputError extends Error {
+  readonly name = "InputError";
+  readonly code: InputErrorCode;
+  constructor(code: InputErrorCode, message: string, options?: ErrorOptions);
+}
+type InputErrorCode = "unreadable" | "too-large" | "not-text" | "damaged" | "wrong-kind" | "ambiguous" | "encrypted" | "wrong-passphrase";
+declare const KEY_USAGES: readonly [
+  "digitalSignature",
+  "nonRepudiation",
+  "keyEncipherment",
+  "dataEncipherment",
+  "keyAgreement",
+  "keyCertSign",
+  "cRLSign",
+  "encipherOnly",
+  "decipherOnly"
+];
+interface KeyPair {
+  readonly privateKey: PrivateKey;
+  readonly publicKey: PublicKey;
+}
+type KeyUsageName = (typeof KEY_USAGES)[number];
+interface KeyWrapping {
+  generateKeyPair(): WrappingKeyPair;
+  wrap(publicKey: string, secret: Uint8Array): Uint8Array;
+  unwrap(privateKey: Uint8Array, wrapped: Uint8Array): Uint8Array | undefined;
+}
+interface MlKem {
+  generateKeyPair(): MlKemKeyPair;
+  encapsulate(publicKey: Uint8Array): {
+    readonly ciphertext: Uint8Array;
+    readonly secret: Uint8Array;
+  };
+}
+interface MlKemKeyPair {
+  readonly publicKey: Uint8Array;
+  decapsulate(ciphertext: Uint8Array): Uint8Array;
+  wipe(): void;
+}
+interface OpeningStream {
+  authenticate(aad: Uint8Array): void;
+  update(ciphertext: Uint8Array): Uint8Array;
+  finish(): boolean;
+}
+interface PrivateKey {
+  readonly type: "private";
+  readonly curve: Curve;
+}
+interface PublicJwk {
+  readonly kty: "RSA" | "EC" | "OKP";
+  readonly kid?: string;
+  readonly alg?: string;
+  readonly n?: string;
+  readonly e?: string;
+  readonly crv?: string;
+  readonly x?: string;
+  readonly y?: string;
+}
+interface PublicKey {
+  readonly type: "public";
+  readonly curve: Curve;
+  readonly spki: Uint8Array;
+  readonly point: Uint8Array;
+}
+declare const RANDOM_BYTES_MAX = 65536;
+interface SealedBytes {
+  readonly ciphertext: Uint8Array;
+  readonly tag: Uint8Array;
+}
+interface SealingStream {
+  authenticate(aad: Uint8Array): void;
+  update(plaintext: Uint8Array): Uint8Array;
+  finish(): Uint8Array;
+}
+interface ServiceIdentity {
+  readonly keyPair: KeyPair;
+  readonly certificate: Uint8Array;
+}
+interface ServiceOptions extends CertificateTimes {
+  readonly name: string;
+  readonly curve?: Curve;
+  readonly pathLength?: number;
+}
+interface SubjectOptions extends CertificateTimes {
+  readonly name: string;
+  readonly hosts: readonly string[];
+}
+interface TlsInput {
+  readonly certificate: Input$3;
+  readonly privateKey: Input$3;
+  readonly passphrase?: string | undefined;
+}
+interface TokenSignatures {
+  verify(algorithm: string, key: PublicJwk, message: Uint8Array, signature: Uint8Array): boolean;
+}
+interface VerifiedPair {
+  readonly leaf: Certificate;
+  readonly service: Certificate;
+}
+type Verifier = Pick<CryptoSuite, "sha256" | "importPublicKey" | "verify">;
+declare const WRAPPED_SECRET_BYTES_MAX: number;
+interface WrappingKeyPair {
+  readonly publicKey: string;
+  readonly privateKey: Uint8Array;
+}
+declare function createSelfSigned(suite: CryptoSuite, keyPair: KeyPair, options: SubjectOptions): Uint8Array;
+declare function createServiceIdentity(suite: CryptoSuite, options: ServiceOptions): ServiceIdentity;
+declare function cryptoSuiteConformance(suite: CryptoSuite, reference?: CryptoSuite): void;
+declare function decodeAscii(input: Uint8Array | string): string;
+declare function decodeText(input: Uint8Array | string): string;
+declare function decodeTextStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string, void>;
+declare function endorse(suite: CryptoSuite, service: ServiceIdentity, options: EndorseOptions): Uint8Array;
+declare function endorseService(suite: CryptoSuite, service: ServiceIdentity, former: Uint8Array, options: CertificateTimes & {
+  readonly pathLength: number;
+  readonly notForTls?: boolean;
+}): Uint8Array;
+declare function looksLikeKey(text: string): boolean;
+declare const nativeKeyWrapping: KeyWrapping;
+declare const nativeSuite: CryptoSuite;
+declare const nativeTokenSignatures: TokenSignatures;
+declare const nobleSuite: CryptoSuite;
+declare const nobleVerifier: Verifier;
+declare function parseCertificate(suite: CryptoSuite, der: Uint8Array): Certificate;
+declare function pemDecode(label: string, text: string): Uint8Array;
+declare function pemEncode(label: string, der: Uint8Array): string;
+declare function readBase64(text: string): Uint8Array | undefined;
+declare function readBlocks(input: Uint8Array | string): Block[];
+declare function readCertificate(der: Uint8Array): CertificateFields;
+declare function readCertificates(input: Uint8Array | string): [
+  Uint8Array,
+  ...Uint8Array[]
+];
+declare function readChain(input: Uint8Array | string): [
+  Uint8Array,
+  ...Uint8Array[]
+];
+declare function readEncryptionKey(input: Input$3): string;
+declare function readInputFile(path: string, bytesMax?: number): Promise<Uint8Array>;
+declare function readMemberKey(input: Input$3): string;
+declare function readPem(input: Uint8Array | string): Block[];
+declare function readPrivateKey(input: Input$3, purpose: "signing" | "encryption", passphrase?: string): Uint8Array;
+declare function readPublicKey(input: Uint8Array | string): Uint8Array;
+declare function readServiceCertificate(input: Input$3): string;
+declare function readTlsIdentity(input: TlsInput): {
+  readonly certificate: string;
+  readonly privateKey: string;
+};
+declare function shownPath(path: string): string;
+declare function signatureFromDer(der: Uint8Array, curve: Curve): Uint8Array;
+declare function signatureToDer(raw: Uint8Array): Uint8Array;
+declare function simulatedKeyWrapping(randomBytes: (length: number) => Uint8Array): KeyWrapping;
+declare function simulatedSuite(randomBytes: (length: number) => Uint8Array): CryptoSuite;
+declare function spkiHash(suite: CryptoSuite, spki: Uint8Array): string;
+declare function verifyEndorsement(suite: CryptoSuite, leafDer: Uint8Array, serviceDer: Uint8Array, options?: EndorsementOptions): Certificate;
+declare function withRandom(suite: CryptoSuite, randomBytes: (length: number) => Uint8Array): CryptoSuite;
+
+// packages/embedded
+interface CheckpointOptions {
+  readonly timestamp?: string | AuthorityOptions | readonly (string | AuthorityOptions)[] | undefined;
+  readonly policy?: string | undefined;
+  readonly origin?: string | undefined;
+  readonly everyMs?: number | undefined;
+  readonly onError?: ((error: Error) => void) | undefined;
+}
+type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> & AsyncDisposable & {
+  readonly serviceCertificate: string;
+  close(): Promise<void>;
+};
+declare class FolderError extends CodedError<FolderErrorCode> {
+  readonly name = "FolderError";
+}
+type FolderErrorCode = "other-app" | "migration-failed" | "not-embedded" | "no-ledger" | "unreachable";
+interface OpenOptions extends Pick<ConnectOptions$2, "numbers" | "timeoutMs" | "headers" | "gather" | "schema"> {
+  readonly app?: App | undefined;
+  readonly as?: NamedCaller | undefined;
+  readonly checkpoints?: CheckpointOptions | undefined;
+  readonly clock?: (() => number | Date) | undefined;
+  readonly cacheBytes?: number | undefined;
+  readonly create?: boolean | undefined;
+  readonly observer?: ((event: NodeEvent) => void) | undefined;
+  readonly visit?: boolean | undefined;
+}
+type TemporaryOptions = Omit<OpenOptions, "create" | "visit">;
+declare function open<A extends App>(folder: string | URL, options: OpenOptions & {
+  readonly app: A;
+}): Promise<Embedded<ApplicationClient<A>>>;
+declare function open<Input, Output>(folder: string | URL, options: OpenOptions & {
+  readonly schema: Schema<Input, Output>;
+}): Promise<Embedded<RecordsClient<Input, Output>>>;
+declare function open(folder: string | URL, options?: OpenOptions): Promise<Embedded<RecordsClient>>;
+declare function openTemporary<A extends App>(options: TemporaryOptions & {
+  readonly app: A;
+}): Promise<Embedded<ApplicationClient<A>>>;
+declare function openTemporary<Input, Output>(options: TemporaryOptions & {
+  readonly schema: Schema<Input, Output>;
+}): Promise<Embedded<RecordsClient<Input, Output>>>;
+declare function openTemporary(options?: TemporaryOptions): Promise<Embedded<RecordsClient>>;
+
+// packages/kv
+type Bound<K> = K | (K extends readonly unknown[] ? FirstParts<K> : never);
+interface CacheState {
+  readonly bytes: number;
+  readonly bytesMax: number;
+  readonly stateBytes: number;
+  readonly reads: number;
+  readonly writes: number;
+}
+declare class CachedPage implements Page$2 {
+  slot: number;
+  version: number;
+  readonly bytes: Uint8Array;
+  group: number;
+  isInFile: boolean;
+  wasUsed: boolean;
+  next: CachedPage | undefined;
+  constructor(bytes: Uint8Array);
+}
+interface Checkpoint$2 extends CheckpointRecord {
+  readonly head: Head;
+}
+interface CheckpointRecord extends Contents {
+  readonly slots: SlotSet;
+  readonly owner: Uint8Array;
+}
+type CheckpointSteps = Generator<"pause" | "sync", boolean, boolean | undefined>;
+interface Codec<T> {
+  encode(value: T): Uint8Array;
+  decode(bytes: Uint8Array): T;
+  encodePrefix?(prefix: KeyPrefix<T>): Uint8Array;
+}
+type Codecs = Record<"key" | "value", Encoder>;
+interface CommittedEntries {
+  readonly length: number;
+  keys(): Iterable<number>;
+  at(place: number): CommittedEntry;
+}
+interface CommittedEntry {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  readonly writtenAt: number;
+}
+interface CommittedMap {
+  readonly name: string;
+  readonly changedAt: number;
+  readonly entries: CommittedEntries;
+}
+interface Contents {
+  readonly seqno: Seqno;
+  readonly maps: readonly (readonly [
+    name: string,
+    version: MapVersion
+  ])[];
+  readonly indexes: readonly StoredIndexes[];
+}
+interface CopiedMap {
+  readonly name: string;
+  readonly changedAt: number;
+  readonly length: number;
+  readonly bytes: number;
+  parts(): Generator<PartEntries | undefined, void, undefined>;
+}
+declare class Copies {
+  of(bytes: Uint8Array): Uint8Array;
+}
+interface Encoder {
+  encode(value: never): Uint8Array;
+}
+type EntryAddress = number;
+type FirstParts<T extends readonly unknown[]> = T extends readonly [
+  infer First,
+  ...infer Rest
+] ? readonly [
+] | readonly [
+  First,
+  ...FirstParts<Rest>
+] : readonly [
+];
+interface Head {
+  readonly number: number;
+  readonly record: PageRef;
+  readonly recordBytes: number;
+}
+interface Index<K, V, By> {
+  readonly key: Codec<By>;
+  of(value: V, key: K): By | undefined;
+  readonly version?: number | undefined;
+}
+interface IndexWork {
+  readonly map: string;
+  readonly type: "compare" | "stale" | "derive";
+}
+type Indexed<K, V, I> = {
+  readonly [Name in keyof I]: Index<K, V, I[Name]>;
+};
+type IndexedMap = MapHandle<unknown, unknown, Readonly<Record<string, unknown>>>;
+declare class Indexes {
+  constructor(indexedMaps: readonly IndexedMap[]);
+  has(map: string): boolean;
+  get definitions(): {
+    readonly map: string;
+    readonly definition: string;
+  }[];
+  vouchedBy(map: string): Voucher;
+  entryKeyIn(index: string, place: Uint8Array): Uint8Array;
+  nameOf(map: string, index: string): string;
+  nameOfComplete(state: State, map: string, index: string): string;
+  requireAll({ name, indexes }: {
+    readonly name: string;
+    readonly indexes?: object | undefined;
+  }): void;
+  follow({ name, writes, removes }: MapWrites, valueBefore: (key: Uint8Array) => Uint8Array | undefined, refuse?: Refuse): readonly MapWrites[];
+  errorOf(map: string, key: Uint8Array, value: Uint8Array | undefined): unknown;
+}
+interface Installation {
+  map(map: {
+    readonly name: string;
+    readonly changedAt: number;
+  }): (entry: CommittedEntry) => void;
+  end(): void;
+}
+type IterableMap = WholeMap<Iterable<WholeEntry>>;
+declare const JSON_DEPTH_MAX = 100;
+declare const KEY_BYTES_MAX = 1024;
+interface KeptState {
+  readonly maps: readonly CommittedMap[];
+  release(): void;
+}
+type KeyPrefix<K> = K extends string ? string : K extends Uint8Array ? Uint8Array : K extends readonly unknown[] ? FirstParts<K> : never;
+type KeyWatcher = (map: string, key: Uint8Array, change: "created" | "removed") => void;
+declare class KvError extends CodedError<KvErrorCode> {
+  readonly name = "KvError";
+}
+type KvErrorCode = "bad-seqno" | "bad-write-set" | "out-of-range" | "bad-map-name" | "key-too-large" | "value-too-large" | "transaction-too-large" | "map-full" | "no-index" | "stale-transaction" | "malformed";
+declare const MAP_KEYS_MAX: number;
+declare const MAP_NAME_CHARS_MAX = 256;
+interface MapHandle<K, V, I = unknown> {
+  readonly name: string;
+  readonly key: Codec<K>;
+  readonly value: Codec<V>;
+  readonly indexes?: Indexed<K, V, I>;
+}
+interface MapVersion {
+  readonly root: PageRef;
+  readonly size: number;
+  readonly bytes: number;
+  readonly changedAt: number;
+}
+declare class Maps {
+  readonly pages: Pages;
+  readonly tree: Tree;
+  readonly indexes: Indexes;
+  readonly latest: Map<string, MapVersion>;
+  readonly committed: Map<string, MapVersion>;
+  constructor(pages: Pages, indexes: Indexes);
+  latestValue(map: string, key: Uint8Array): Uint8Array | undefined;
+  indexChanges(changes: MapWrites): readonly MapWrites[];
+  change({ name, writes, removes }: MapWrites, txId: TxId, changedAt?: number): MapVersion | undefined;
+  commitAll(): void;
+}
+interface Page$2 extends PageRef {
+  readonly bytes: Uint8Array;
+}
+declare class PageCache {
+  evictions: number;
+  unwrittenBytes: number;
+  locked: SlotSet | undefined;
+  constructor(file: PageFile | undefined);
+  get bytes(): number;
+  get allocatedBytes(): number;
+  get isStuck(): boolean;
+  find(slot: number): CachedPage | undefined;
+  add(slot: number, version: number, content: Uint8Array | undefined, isInFile: boolean): CachedPage;
+  remove(page: CachedPage): void;
+  write(page: CachedPage): boolean;
+  trim(): void;
+  forEach(visit: (page: CachedPage) => void): void;
+}
+interface PageChanges {
+  readonly created: number[];
+  readonly replaced: number[];
+}
+declare class PageFile {
+  readonly storage: PageStorage;
+  reads: number;
+  writes: number;
+  constructor(storage: PageStorage);
+  nextVersion(): number;
+  write({ slot, version }: PageRef, bytes: Uint8Array): boolean;
+  read({ slot, version }: PageRef, length: number): Uint8Array;
+  writeHead(slot: number, bytes: Uint8Array): boolean;
+  readHead(slot: number, length: number): Uint8Array | "blank" | "invalid";
+}
+interface PageRef {
+  readonly slot: number;
+  readonly version: number;
+}
+interface PageStorage {
+  readonly cacheBytes: number;
+  readonly key: {
+    seal(nonce: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): {
+      ciphertext: Uint8Array;
+      tag: Uint8Array;
+    };
+    open(nonce: Uint8Array, aad: Uint8Array, ciphertext: Uint8Array, tag: Uint8Array): Uint8Array | undefined;
+  };
+  randomBytes(length: number): Uint8Array;
+  read(position: number, length: number): Uint8Array;
+  write(position: number, parts: readonly Uint8Array[]): boolean;
+  discardFrom(position: number): void;
+  handleLoss(why: string): void;
+}
+declare class PagedState {
+  hasNewIndexes: boolean;
+  constructor(maps: Maps, file: PageFile, from: Checkpoint$2 | undefined);
+  get cache(): CacheState;
+  get fitsCache(): boolean;
+  get canKeep(): boolean;
+  get hasCheckpoint(): boolean;
+  get unwrittenPages(): number;
+  get replacedPages(): number;
+  adoptIndexes(): Generator<IndexWork, void, undefined>;
+  findStaleIndex(latest: StateReader): Generator<undefined, string | undefined, undefined>;
+  checkpoint(seqno: Seqno, owner: Uint8Array): CheckpointSteps;
+  copyCommitted(ranking: Ranking): {
+    maps: Generator<undefined, CopiedMap[], undefined>;
+    release(): void;
+  };
+}
+declare class Pages {
+  readonly file: PageFile | undefined;
+  readonly cache: PageCache;
+  readonly slots: Slots;
+  held: number;
+  constructor(file?: PageFile, committed?: SlotSet);
+  cached(slot: number): Page$2 | undefined;
+  at(ref: PageRef, length?: number): Page$2;
+  copyOf(ref: PageRef, length?: number): Uint8Array;
+  begin(): PageChanges;
+  create(level: number): Page$2;
+  createValue(value: Uint8Array): PageRef;
+  writable(page: Page$2): Page$2;
+  drop(slot: number, length?: number): void;
+  undo({ created }: PageChanges): void;
+  commit({ created, replaced }: PageChanges): void;
+  get canLock(): boolean;
+  lock(): SlotSet;
+  unpin(pin: SlotSet): void;
+  createLoose(bytes: Uint8Array): PageRef;
+  freeLoose({ slot }: PageRef, length: number): void;
+}
+interface PartEntries {
+  readonly length: number;
+  keys(): Iterable<number>;
+  at(place: number): CommittedEntry;
+}
+interface Range$2<K> {
+  readonly gt?: Bound<K>;
+  readonly gte?: Bound<K>;
+  readonly lt?: Bound<K>;
+  readonly lte?: Bound<K>;
+  readonly prefix?: KeyPrefix<K>;
+  readonly reverse?: boolean;
+  readonly limit?: number;
+}
+interface Ranking {
+  rankOf(key: Uint8Array): number;
+  bytesOf(key: Uint8Array, value: Uint8Array): number;
+}
+declare abstract class Reader {
+  abstract readonly indexes: Indexes;
+  abstract get(map: string, key: Uint8Array): Uint8Array | undefined;
+  abstract has(map: string, key: Uint8Array): boolean;
+  abstract versionOf(map: string, key: Uint8Array): TxId | undefined;
+  abstract size(map: string): number;
+  abstract maps(): string[];
+  abstract entries(map: string, range?: Range$2<Uint8Array>): Generator<[
+    key: Uint8Array,
+    value: Uint8Array
+  ], void, undefined>;
+  holds(map: string, key: Uint8Array, value: Uint8Array): boolean;
+  map<K, V, I>(handle: MapHandle<K, V, I>): TypedReader<K, V, I>;
+}
+type Refuse = (error: unknown) => void;
+interface Run {
+  readonly first: EntryAddress;
+  readonly count: number;
+  readonly next: Uint8Array | undefined;
+}
+declare class SlotSet {
+  constructor(bits?: Uint8Array);
+  get bits(): Uint8Array;
+  get size(): number;
+  has(slot: number): boolean;
+  byteAt(index: number): number;
+  add(first: number, count: number): void;
+  remove(first: number, count: number): void;
+  removeBits(index: number, bits: number): void;
+  gapFrom(from: number, count: number): number;
+  copy(): SlotSet;
+}
+declare class Slots {
+  constructor(committed?: SlotSet);
+  get committed(): Pick<SlotSet, "has" | "size">;
+  get takenCount(): number;
+  get end(): number;
+  isTaken(slot: number): boolean;
+  take(count: number): number;
+  takeAt(first: number, count: number): void;
+  free(first: number, count: number): void;
+  commit(first: number, count: number): void;
+  retire(first: number, count: number): boolean;
+  pin(): SlotSet;
+  unpin(pin: SlotSet): void;
+}
+interface State {
+  size(map: string): number;
+  get(map: string, key: Uint8Array): Uint8Array | undefined;
+  entries(map: string): Iterable<readonly [
+    key: Uint8Array,
+    value: Uint8Array
+  ]>;
+}
+type StateName = "latest" | "committed";
+interface StateReader extends Reader {
+  changedAt(map: string): number;
+}
+declare class Store {
+  readonly paged: PagedState | undefined;
+  constructor(indexedMaps?: readonly IndexedMap[]);
+  constructor(indexedMaps: readonly IndexedMap[] | undefined, file: PageFile | undefined, from?: Checkpoint$2);
+  get lastSeqno(): Seqno;
+  get committedSeqno(): Seqno;
+  get latestBytes(): number;
+  get allocatedBytes(): number;
+  begin(): Transaction;
+  read(state: StateName): StateReader;
+  leftOut(map: string): {
+    readonly count: number;
+    readonly error: unknown;
+  } | undefined;
+  apply(writeSet: WriteSet, txId: TxId, endsGroup?: boolean): void;
+  groupEnd(limit: Seqno): Seqno;
+  rollback(to: Seqno): void;
+  compact(upTo: Seqno): void;
+  keepCommitted(): KeptState;
+  install(at: TxId, viewAt: (seqno: Seqno) => View): Installation;
+  install(maps: Iterable<IterableMap>, at: TxId, viewAt: ViewAt): void;
+  committedMaps(): Generator<WholeMap, void, undefined>;
+}
+interface StoredIndexes {
+  readonly map: string;
+  readonly definition: string;
+  readonly changedAt: number;
+}
+declare const TRANSACTION_BYTES_MAX: number;
+declare class Transaction extends Reader {
+  constructor(base: Reader, copies: Copies, isCurrent: () => boolean);
+  constructor(base: Reader, isCurrent: () => boolean);
+  get indexes(): Indexes;
+  put(map: string, key: Uint8Array, value: Uint8Array): void;
+  putEncoded(map: string, key: Uint8Array, value: Uint8Array, codecs: Codecs | undefined): void;
+  remove(map: string, key: Uint8Array): boolean;
+  removeEncoded(map: string, key: Uint8Array, codecs: Codecs | undefined): boolean;
+  watchKeys(watcher: KeyWatcher): void;
+  clear(map: string): void;
+  get(map: string, key: Uint8Array): Uint8Array | undefined;
+  has(map: string, key: Uint8Array): boolean;
+  holds(map: string, key: Uint8Array, value: Uint8Array): boolean;
+  versionOf(map: string, key: Uint8Array): TxId | undefined;
+  size(map: string): number;
+  maps(): string[];
+  map<K, V, I>(handle: MapHandle<K, V, I>): TypedMap<K, V, I>;
+  inPart<T>(work: () => T | undefined): T | undefined;
+  createdKeys(map: string): Uint8Array[];
+  get usedForms(): ReadonlyMap<string, CodecRecord & {
+    readonly hasWrites: boolean;
+    readonly hasOwnKeys?: boolean;
+  }>;
+  get hasChanges(): boolean;
+  writeSet(): WriteSet;
+  entries(map: string, range?: Range$2<Uint8Array>): Generator<[
+    key: Uint8Array,
+    value: Uint8Array
+  ], void, undefined>;
+}
+declare class Tree {
+  constructor(pages: Pages);
+  find(root: PageRef, key: Uint8Array): EntryAddress | undefined;
+  runFrom(root: PageRef, from: Uint8Array): Run;
+  runBefore(root: PageRef, before: Uint8Array | undefined): Run;
+  places(root: PageRef): Generator<EntryAddress, void, undefined>;
+  keyAt(place: EntryAddress): Uint8Array;
+  valueAt(place: EntryAddress): Uint8Array;
+  valueBytesAt(place: EntryAddress): number;
+  txIdAt(place: EntryAddress): TxId;
+  put(root: PageRef, key: Uint8Array, value: Uint8Array, txId: TxId): Written$2;
+  remove(root: PageRef, key: Uint8Array): PageRef;
+}
+declare class TypedMap<K, V, I = unknown> extends TypedReader<K, V, I> {
+  constructor(transaction: Transaction, handle: MapHandle<K, V, I>);
+  put(key: K, value: V): void;
+  delete(key: K): boolean;
+  clear(): void;
+}
+declare class TypedReader<K, V, I = unknown> {
+  protected readonly handle: MapHandle<K, V, I>;
+  constructor(reader: Reader, handle: MapHandle<K, V, I>);
+  get(key: K): V | undefined;
+  has(key: K): boolean;
+  versionOf(key: K): TxId | undefined;
+  get size(): number;
+  entries(range?: Range$2<K>): Generator<[
+    key: K,
+    value: V
+  ], void, undefined>;
+  entriesBy<Name extends keyof I & string>(index: Name, range?: Range$2<readonly [
+    I[Name],
+    K
+  ]>): Generator<[
+    at: readonly [
+      I[Name],
+      K
+    ],
+    value: V
+  ], void, undefined>;
+}
+declare const VALUE_BYTES_MAX: number;
+type ViewAt = (seqno: Seqno) => View;
+type Voucher = "source" | "version" | "nothing";
+interface WholeEntry {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  readonly writtenAt: number;
+}
+interface WholeMap<Entries = readonly WholeEntry[]> {
+  readonly name: string;
+  readonly changedAt: number;
+  readonly entries: Entries;
+}
+interface Written$2 {
+  readonly root: PageRef;
+  readonly replacedBytes: number | undefined;
+}
+declare function canonicalExactJson(value: unknown): string;
+declare function canonicalJson(value: unknown): string;
+declare function formOf(codec: Encoder): CodecForm | undefined;
+declare const integer: Codec<number>;
+declare function isPublicMap(name: string): boolean;
+declare function json<T>(parse: (value: unknown) => T, options?: {
+  readonly numbers?: "exact";
+}): Codec<T>;
+declare function map<K, V, I = unknown>(name: string, definition: {
+  readonly key: Codec<K>;
+  readonly value: Codec<V>;
+  readonly indexes?: Indexed<K, V, I>;
+}): MapHandle<K, V, I>;
+declare const rawBytes: Codec<Uint8Array>;
+declare function tuple<T extends readonly unknown[]>(...parts: {
+  readonly [I in keyof T]: Codec<T[I]>;
+}): Codec<T>;
+declare const u64: Codec<number>;
+declare const utf8Text: Codec<string>;
+
+// packages/ledger
+interface ArchiveNote {
+  readonly last: number;
+  readonly folders: readonly string[];
+}
+interface ArchiveOptions {
+  readonly suite: CryptoSuite;
+  readonly snapshots: string;
+  readonly below?: Seqno;
+  readonly secrets?: LedgerSecrets;
+  readonly serviceCertificate?: string;
+  readonly dryRun?: boolean;
+  readonly disk?: Disk;
+}
+interface Archived {
+  readonly moved: readonly string[];
+  readonly firstSeqno: number;
+  readonly snapshot: {
+    readonly name: string;
+    readonly seqno: number;
+  };
+  readonly damage?: string;
+}
+interface AtomicWriteOptions {
+  readonly mode?: number | undefined;
+  readonly draft?: string;
+  readonly isShared?: boolean;
+  readonly disk?: Disk;
+}
+interface BackedUp {
+  readonly written: readonly string[];
+  readonly writtenBytes: number;
+  readonly last: TxId | undefined;
+  readonly startsAt?: number;
+  readonly lostByNode?: {
+    readonly first: number;
+    readonly last: number;
+  };
+  readonly removed?: readonly string[];
+  readonly spared?: string;
+  readonly warnings?: readonly string[];
+}
+interface BackupContents {
+  readonly ledger: LedgerSource;
+  readonly snapshots: LedgerSource;
+}
+interface BackupExtent {
+  readonly last: number;
+  readonly file: string;
+  readonly services: readonly string[];
+}
+interface BackupOptions {
+  readonly suite: CryptoSuite;
+  readonly serviceCertificate: string;
+  readonly snapshotsKept?: number;
+  readonly dryRun?: boolean;
+}
+interface BackupPlace {
+  files(): Promise<readonly LedgerFile[]>;
+  write(file: LedgerFile): Promise<void>;
+  remove(name: string): Promise<void>;
+}
+interface BackupSource {
+  readonly ledger: LedgerSource;
+  readonly snapshots: LedgerSource;
+  readonly committedSeqno: () => Promise<Seqno>;
+  readonly isCommitStored?: boolean;
+}
+interface BuiltReceipt {
+  readonly transactionId: TxId;
+  readonly signatureTxId: TxId;
+  readonly leaf: Uint8Array;
+  readonly root: Uint8Array;
+  readonly json: JsonReceipt;
+  readonly cose?: Uint8Array;
+}
+declare const CALLER_TABLE = "sealane.caller";
+declare const CHUNK_BYTES_DEFAULT: number;
+type CertificateLookup = (node: NodeId) => string | undefined;
+type ChainErrorCode = "bad-seqno" | "bad-view" | "root-mismatch" | "bad-tree" | "unknown-node" | "bad-node-id" | "bad-certificate" | "bad-signature" | "bad-kid" | "bad-cose-signature";
+interface Change {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array | undefined;
+  readonly previous: number;
+}
+interface Checkpoint {
+  readonly seqno: number;
+  readonly view: number;
+  readonly tree: string;
+  readonly trust: TrustState;
+}
+declare class Chunk {
+  readonly first: number;
+  constructor(context: ChunkContext, state: {
+    readonly first: number;
+    readonly last: number;
+    readonly name: string;
+    readonly end: number;
+    readonly committed: boolean;
+    readonly positions?: Positions;
+  });
+  static create(context: ChunkContext, first: number): Promise<Chunk>;
+  get last(): number;
+  get name(): string;
+  get finished(): boolean;
+  get committed(): boolean;
+  get path(): string;
+  get bytes(): number;
+  add(bytes: Uint8Array): void;
+  write(): Promise<void>;
+  sync(): Promise<void>;
+  finish(): Promise<void>;
+  commit(): Promise<void>;
+  truncate(seqno: number): Promise<void>;
+  cut(): Promise<void>;
+  renew(durable: number): Promise<void>;
+  remove(): Promise<void>;
+  close(): Promise<void>;
+  positions(from: number, to: number): Promise<Uint8Array>;
+  read(from: number, to: number, bytesMax: number): Promise<Uint8Array[]>;
+}
+interface ChunkContext {
+  readonly disk: Disk;
+  readonly directory: string;
+  readonly stats: {
+    syncs: number;
+    writes: number;
+    directorySyncs: number;
+  };
+}
+interface Commitment {
+  readonly root: Uint8Array;
+  readonly caller: Hidden;
+  readonly maps: readonly {
+    readonly leaf: Uint8Array;
+    readonly changes: readonly CommittedChange[];
+  }[];
+}
+interface CommittedBytes {
+  readonly total: number;
+  readonly beforeChunk: number;
+}
+interface CommittedChange {
+  readonly value: Hidden;
+  readonly leaf: Uint8Array;
+}
+declare class Committer {
+  constructor(suite: CryptoSuite, ledgerSecret: Uint8Array);
+  commit(txId: TxId, stamped: Stamped$2): Uint8Array;
+  open(txId: TxId, stamped: Stamped$2): Commitment;
+}
+type ContainsResult = LedgerRefused | (LedgerVerified & {
+  readonly findings: readonly ReceiptFinding[];
+});
+interface CoseOnlyRecord extends SignedRoot {
+  readonly cose: CoseSign1;
+}
+interface DecodedEntry {
+  readonly seqno: Seqno;
+  readonly view: View;
+  readonly flags: number;
+  readonly entryType: EntryType;
+  readonly publicMaps: WriteSet;
+  readonly privateMaps: WriteSet | undefined;
+  readonly privateDomain: Uint8Array | undefined;
+  readonly privateBytes: number;
+  readonly writeSet: WriteSet;
+  readonly claimsDigest: Uint8Array | undefined;
+  readonly commitEvidenceDigest: Uint8Array | undefined;
+  readonly writeSetDigest: Uint8Array;
+  readonly leaf: Uint8Array;
+  readonly isSignature: boolean;
+  readonly signature: SignatureRecord | undefined;
+  readonly coseOnly?: CoseOnlyRecord | undefined;
+  readonly bytes: Uint8Array;
+}
+interface DecodedSnapshot extends SnapshotStart {
+  readonly flags: number;
+  readonly iv: Uint8Array;
+  readonly entryBytes: number;
+  readonly digest: Uint8Array;
+  readonly publicMaps: readonly SnapshotMap[];
+  readonly privateMaps: readonly SnapshotMap[] | undefined;
+  readonly privateBytes: number;
+  readonly receipt: Uint8Array;
+}
+type DirectoryErrorCode = "bad-file-name" | "gap" | "bad-positions" | "bad-chunk-end" | "unfinished";
+interface Disk {
+  makeDirectory(directory: string, permissions?: number): Promise<void>;
+  list(directory: string, filesOnly?: boolean): Promise<string[]>;
+  open(path: string, mode: "read" | "write" | "create", syncsWrites?: boolean, permissions?: number): Promise<DiskFile>;
+  rename(from: string, to: string): Promise<void>;
+  remove(path: string): Promise<void>;
+  syncDirectory(directory: string): Promise<void>;
+  locate?(path: string): Promise<string[]>;
+}
+interface DiskFault {
+  readonly operation: keyof Disk | keyof DiskFile;
+  readonly code: string;
+  readonly after?: number;
+  readonly times?: number;
+  readonly bytes?: number;
+}
+interface DiskFile {
+  readonly syncsWrites: boolean;
+  size(): Promise<number>;
+  read(position: number, length: number, into?: Uint8Array): Promise<Uint8Array>;
+  write(parts: readonly Uint8Array[], position: number): Promise<void>;
+  truncate(size: number): Promise<void>;
+  sync(): Promise<void>;
+  close(): Promise<void>;
+}
+interface Draft {
+  readonly claim: Claim;
+  finish(statement: DecodedEntry): Making<string>;
+}
+declare const ENDORSED_CERTIFICATES_TABLE = "public:ccf.gov.nodes.endorsed_certificates";
+declare const ENTRY_BYTES_MAX: number;
+declare class EarlierChunk {
+  constructor(suite: CryptoSuite, first: number, last: Leaf);
+  add(bytes: Uint8Array): ReturnType<typeof checkEntry>;
+  end(): Leaf;
+}
+interface EncodedSnapshot extends SnapshotDigest {
+  readonly bytes: Uint8Array;
+}
+type EntryErrorCode = "truncated" | "trailing" | "too-large" | "bad-version" | "bad-flags" | "bad-type" | "bad-iv" | "bad-map" | "bad-tag" | "bad-evidence" | "no-secret" | "malformed-signature";
+interface EntryHeader {
+  readonly flags: number;
+  readonly bytes: number;
+}
+interface EntryInput {
+  readonly view: View;
+  readonly seqno: Seqno;
+  readonly writeSet: WriteSet;
+  readonly flags?: number;
+  readonly claimsDigest?: Uint8Array | undefined;
+  readonly commitment?: Uint8Array | undefined;
+}
+interface EntryReader {
+  readonly firstSeqno: Seqno;
+  readonly lastSeqno: Seqno;
+  readonly committedSeqno: Seqno;
+  read(from: Seqno, to: Seqno, bytesMax?: number): Promise<readonly Uint8Array[]>;
+}
+type EntryType = 0 | 2 | 3 | 4;
+declare class EvidenceMaker {
+  constructor(suite: CryptoSuite, ledgerSecret: Uint8Array);
+  text(txId: TxId, commitment?: Uint8Array): string;
+  digest(txId: TxId, commitment?: Uint8Array): Uint8Array;
+}
+interface ExportQuestion extends Period {
+  readonly map: string;
+  readonly prefix: Uint8Array;
+  readonly cursor: string | undefined;
+  readonly lastChange: number;
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
+  readonly recoveries?: readonly TxId[] | undefined;
+  readonly skip?: ((at: number) => Making<number>) | undefined;
+}
+interface ExtendOptions {
+  readonly suite: CryptoSuite;
+  readonly serviceCertificate: string;
+  readonly published?: LogCheckpoint | undefined;
+  readonly progress?: LogProgress | undefined;
+}
+interface ExtendedLog {
+  readonly size: number;
+  readonly root: Uint8Array;
+  readonly progress: LogProgress;
+  readonly outgrown: readonly string[];
+}
+declare const FLAG_CHUNK_ENDS_AFTER = 1;
+declare const FLAG_CHUNK_ENDS_BEFORE = 2;
+declare const FORMER_SERVICES_TABLE = "public:sealane.service.former";
+interface FiguresOptions extends VerifyOptions {
+  readonly digestOf?: (file: LedgerFile) => Promise<Uint8Array>;
+}
+type FiguresResult = {
+  readonly ok: true;
+  readonly figures: LedgerFigures;
+} | LedgerRefused;
+interface FileFigures {
+  readonly name: string;
+  readonly size: number;
+  readonly sha256: string;
+  readonly first_seqno: number;
+  readonly last_seqno: number;
+  readonly complete: boolean;
+  readonly committed: boolean;
+  readonly positions_offset: number;
+  readonly ends_on_signature: boolean;
+}
+interface FileHeaders {
+  readonly contentType?: string;
+  readonly cacheControl?: string;
+}
+declare class FileLedger implements LedgerStorage {
+  constructor(context: ChunkContext, chunks: Chunk[], queueBytesMax: number, tailBytesMax?: number);
+  get firstSeqno(): Seqno;
+  get lastSeqno(): Seqno;
+  get committedSeqno(): Seqno;
+  get stats(): StorageStats;
+  startAfter(snapshot: Seqno): void;
+  prepend({ name, first, last, file }: FinishedChunk): void;
+  committedChunkName(at: number): string | undefined;
+  filesAfter(at: number): {
+    readonly path: string;
+    readonly bytes: number;
+    readonly finished: boolean;
+  }[];
+  forgetArchived(): Promise<void>;
+  append(entries: readonly StoredEntry[]): void;
+  truncate(to: Seqno): void;
+  commit(to: Seqno): void;
+  flush(): Promise<void>;
+  read(from: Seqno, to: Seqno, bytesMax?: number): Promise<Uint8Array[]>;
+  probe(from: Seqno, to: Seqno, bytesMax: number): Promise<Uint8Array[]>;
+  close(): Promise<void>;
+}
+interface FileStore {
+  readonly location: string;
+  list(prefixes: readonly string[]): Promise<LedgerFile[]>;
+  read(name: string, bytesMax: number): Promise<Uint8Array | undefined>;
+  write(name: string, content: Uint8Array | LedgerFile, headers?: FileHeaders): Promise<void>;
+  remove(name: string): Promise<void>;
+  removeFolder(name: string): Promise<void>;
+  locate(): Promise<string[]>;
+}
+interface FinishedChunk {
+  readonly name: string;
+  readonly first: number;
+  readonly last: number;
+  readonly file: LedgerFile;
+}
+type FollowedEntry = Pick<DecodedEntry, "seqno" | "view" | "flags" | "publicMaps" | "leaf" | "isSignature" | "signature" | "coseOnly" | "bytes">;
+interface FoundLedger {
+  readonly firstSeqno: Seqno;
+  readonly lastSeqno: Seqno;
+  readonly mayBeDamaged: boolean;
+  entriesFrom(from: Seqno): AsyncIterable<Uint8Array>;
+  entryAt(at: Seqno): Promise<Uint8Array | undefined>;
+  open(): Promise<OpenedLedger>;
+}
+interface FromLedger<T> {
+  readonly made: T;
+  readonly last: TxId;
+  readonly time: number;
+  readonly undecided: number;
+  readonly hasMap: boolean;
+}
+declare class GrowingSnapshot implements Pick<LedgerFile, "size" | "read"> {
+  readonly seqno: Seqno;
+  constructor(disk: Disk, directory: string, at: Seqno, file: DiskFile);
+  get size(): number;
+  append(bytes: Uint8Array): Promise<void>;
+  read(position: number, length: number): Promise<Uint8Array>;
+  keep(evidenceSeqno: Seqno): Promise<string>;
+  discard(): Promise<void>;
+}
+declare const HISTORICAL_SECRET_TABLE = "public:ccf.internal.historical_encrypted_ledger_secret";
+interface Hidden {
+  readonly salt: Uint8Array;
+  readonly digest: Uint8Array;
+}
+interface HistoricalSecret {
+  readonly next?: Seqno;
+  readonly previous?: {
+    readonly encrypted: Uint8Array;
+    readonly from: Seqno;
+    readonly stored?: Seqno;
+  };
+}
+declare const IV_OFFSET: number;
+interface IterableMap$2 extends Omit<SnapshotMapState, "entries"> {
+  readonly entries: Iterable<SnapshotEntry>;
+}
+type IterableMaps<Input> = Omit<Input, "maps"> & {
+  readonly maps: Iterable<IterableMap$2>;
+};
+interface KeyChange {
+  readonly seqno: Seqno;
+  readonly view: View;
+  readonly value: Uint8Array | undefined;
+}
+interface KeyQuestion {
+  readonly map: string;
+  readonly key: Uint8Array;
+  readonly at: Moment | undefined;
+  readonly change: DecodedEntry | undefined;
+  readonly next: DecodedEntry | undefined;
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
+  readonly recoveries?: readonly TxId[] | undefined;
+}
+interface KeylessProver extends Omit<Prover, "service"> {
+  readonly service?: undefined;
+  readonly endorsed: {
+    readonly first: number;
+    readonly last: number;
+  };
+}
+declare class LaterLinks {
+  survey: StateSurvey | undefined;
+  constructor(bytesMax?: number);
+  get next(): number;
+  get hasScanned(): boolean;
+  aimAt(at: number, end: number): void;
+  linkOf(key: Uint8Array): number | undefined;
+  add(entry: DecodedEntry, map: string, isWanted: (key: Uint8Array) => boolean): void;
+}
+interface Leaf {
+  readonly seqno: number;
+  readonly hash: Uint8Array;
+}
+declare class Ledger {
+  constructor(options: LedgerOptions);
+  get lastSeqno(): Seqno;
+  get lastView(): View;
+  get firstSeqno(): Seqno;
+  get committedSeqno(): Seqno;
+  get totalBytes(): number;
+  get committedBytes(): CommittedBytes;
+  root(): Uint8Array;
+  leaf(at: Seqno): Uint8Array;
+  viewHistory(to: Seqno): number[];
+  append({ view, writeSet, flags, claimsDigest, commitment }: Omit<EntryInput, "seqno">): LedgerEntry;
+  appendSignature(input: {
+    readonly view: View;
+    readonly nodeId: NodeId;
+    readonly keyPair: KeyPair;
+    readonly certificatePem: string;
+    readonly endsChunk?: boolean;
+    readonly service?: ServiceSigner;
+  }): SignatureEntry;
+  appendReplicated(decoded: DecodedEntry): LedgerEntry;
+  range(from: Seqno, to: Seqno): Uint8Array[] | undefined;
+  digests(from: Seqno, to: Seqno): Uint8Array | undefined;
+  viewAt(at: Seqno): View | undefined;
+  rollback(to: Seqno): void;
+  compact(committed: Seqno): void;
+}
+interface LedgerBase {
+  readonly seqno: Seqno;
+  readonly view: View;
+  readonly viewHistory: readonly number[];
+  readonly tree: Uint8Array;
+  readonly leaf: Uint8Array;
+  readonly bytes?: CommittedBytes;
+}
+interface LedgerEntry {
+  readonly seqno: Seqno;
+  readonly view: View;
+  readonly flags: number;
+  readonly bytes: Uint8Array;
+  readonly digest: Uint8Array;
+  readonly leaf: Uint8Array;
+  readonly isSignature: boolean;
+  readonly committable?: boolean;
+}
+declare class LedgerError extends CodedError<LedgerErrorCode> {
+  readonly name = "LedgerError";
+}
+type LedgerErrorCode = VerifyErrorCode | StorageErrorCode | ReceiptSourceErrorCode | RecoveryErrorCode;
+type LedgerFacts = Pick<LedgerVerified, "firstSeqno" | "serviceCertificates">;
+interface LedgerFigures {
+  readonly files: readonly FileFigures[];
+  readonly total_bytes: number;
+  readonly transactions: number;
+  readonly committed_transactions: number;
+  readonly entry_types: Readonly<Record<string, number>>;
+  readonly transactions_with_private_writes: number;
+  readonly views: readonly {
+    readonly view: number;
+    readonly first_seqno: number;
+  }[];
+  readonly signatures: number;
+  readonly cose_signatures: number;
+  readonly last_verified: string | null;
+  readonly root_after_all: string;
+  readonly distinct_public_tables: number;
+  readonly public_state_entries: number;
+  readonly public_state_digest: string;
+  readonly distinct_private_tables: readonly string[] | null;
+  readonly private_state_entries: number | null;
+  readonly private_state_digest: string | null;
+  readonly public_state: Readonly<Record<string, number>>;
+  readonly service_identities: number;
+  readonly signature_roots: readonly SignatureFigures[];
+  readonly snapshots: readonly SnapshotFigures[];
+  readonly base?: {
+    readonly seqno: number;
+    readonly file: string;
+  };
+}
+interface LedgerFile {
+  readonly name: string;
+  readonly size: number;
+  read(offset: number, length: number, into?: Uint8Array): Promise<Uint8Array>;
+  locate?(): Promise<string | undefined>;
+}
+interface LedgerOptions {
+  readonly suite: CryptoSuite;
+  readonly secrets: LedgerSecrets;
+  readonly nodeCertificate?: CertificateLookup;
+  readonly serviceCertificate?: ServiceLookup;
+  readonly chunkBytes?: number;
+  readonly retainBytes?: number;
+  readonly base?: LedgerBase;
+}
+interface LedgerProverOptions {
+  readonly suite: CryptoSuite;
+  readonly secrets: LedgerSecrets;
+  readonly serviceCertificate: string;
+  readonly committed: number;
+}
+interface LedgerRefused {
+  readonly ok: false;
+  readonly at: {
+    readonly seqno: Seqno;
+    readonly file: string;
+    readonly offset: number;
+  };
+  readonly code: VerifyErrorCode;
+  readonly message: string;
+}
+interface LedgerSecret {
+  readonly from: Seqno;
+  readonly key: Uint8Array;
+}
+declare class LedgerSecrets {
+  constructor(secrets: readonly LedgerSecret[]);
+  keyFor(seqno: Seqno): LedgerSecret;
+  keysFor(suite: CryptoSuite, seqno: Seqno): SecretKeys;
+  get lastFrom(): Seqno;
+  has(from: Seqno): boolean;
+  add(secret: LedgerSecret): void;
+  remove(from: Seqno): void;
+  copy(): LedgerSecrets;
+  list(): LedgerSecret[];
+}
+interface LedgerSource {
+  files(): Promise<readonly LedgerFile[]>;
+  hold?<T>(use: (files: readonly LedgerFile[]) => Promise<T>): Promise<T>;
+}
+interface LedgerStorage extends EntryReader {
+  readonly stats: StorageStats;
+  startAfter(snapshot: Seqno): void;
+  append(entries: readonly StoredEntry[]): void;
+  truncate(to: Seqno): void;
+  commit(to: Seqno): void;
+  flush(): Promise<void>;
+  close(): Promise<void>;
+}
+interface LedgerVerified {
+  readonly ok: true;
+  readonly entries: number;
+  readonly firstSeqno: Seqno;
+  readonly base?: {
+    readonly seqno: Seqno;
+    readonly file: string;
+  };
+  readonly snapshots: number;
+  readonly signatures: number;
+  readonly lastSigned?: TxId;
+  readonly unsigned: number;
+  readonly serviceIdentities: number;
+  readonly serviceCertificate?: string;
+  readonly serviceCertificates: readonly string[];
+  readonly root: Uint8Array;
+  readonly checkpoint?: Checkpoint;
+}
+type ListMap = (map: string, range: {
+  readonly prefix: Uint8Array;
+  readonly gt?: Uint8Array;
+}) => Iterable<readonly [
+  key: Uint8Array,
+  value: Uint8Array
+]>;
+interface LocalDisk extends Disk {
+  openHandle(path: string, flags: number, permissions?: number): Promise<$nodefspromises.FileHandle>;
+  status(path: string): Promise<$nodefs.Stats>;
+}
+interface LogProgress {
+  readonly size: number;
+  readonly root: string;
+  readonly leaf: string;
+  readonly verified?: Checkpoint;
+}
+type Making<T> = Generator<WantedEntry, T, DecodedEntry | undefined>;
+type MapHead = Pick<SnapshotMapState, "name" | "changedAt">;
+declare class MemoryDisk implements Disk {
+  readonly log: string[];
+  syncLies: boolean;
+  syncsWrites: boolean;
+  beforeSync: () => Promise<void>;
+  beforeRead: () => Promise<void>;
+  onChange: () => void;
+  set fault(fault: DiskFault | undefined);
+  crash(random: () => number): MemoryDisk;
+  contents(directory?: string): Map<string, Uint8Array>;
+  rot(path: string, bit: number): void;
+  cut(path: string, size: number): void;
+  put(path: string, bytes: Uint8Array): void;
+  makeDirectory(): Promise<void>;
+  list(directory: string): Promise<string[]>;
+  open(path: string, mode: "read" | "write" | "create", syncsWrites?: boolean): Promise<DiskFile>;
+  rename(from: string, to: string): Promise<void>;
+  remove(path: string): Promise<void>;
+  syncDirectory(): Promise<void>;
+}
+declare class MerkleTree {
+  constructor(suite: TreeSuite);
+  get size(): number;
+  get first(): number;
+  leaf(index: number): Uint8Array;
+  subtree(from: number, leaves: number): Uint8Array | undefined;
+  append(leaf: Uint8Array): void;
+  root(size?: number): Uint8Array;
+  rootPreimage(size?: number): Uint8Array;
+  path(index: number, size?: number): ProofStep[];
+  rollback(size: number): void;
+  flush(first: number): void;
+  serialise(first?: number, size?: number): Uint8Array;
+  static deserialise(suite: TreeSuite, bytes: Uint8Array): MerkleTree;
+}
+declare const NODES_INFO_TABLE = "public:ccf.gov.nodes.info";
+declare const NODE_STATUSES: readonly [
+  "Pending",
+  "Trusted",
+  "Retired"
+];
+interface NewSecret {
+  readonly key: Uint8Array;
+  readonly from?: Seqno;
+  readonly previous?: {
+    readonly key: Uint8Array;
+    readonly from: Seqno;
+    readonly stored?: Seqno;
+  };
+}
+interface NodeRecord {
+  readonly status: (typeof NODE_STATUSES)[number];
+  readonly cert: string | undefined;
+}
+interface OpenLedgerOptions {
+  readonly durable?: Seqno;
+  readonly isIntact?: (entry: Uint8Array) => boolean;
+  readonly snapshot?: Seqno;
+  readonly neededFrom?: number | undefined;
+  readonly queueBytesMax?: number;
+  readonly tailBytesMax?: number;
+}
+interface OpenedLedger {
+  readonly storage: FileLedger;
+  readonly repairedBytes: number;
+  readonly entries: AsyncIterable<Uint8Array>;
+  entriesFrom(from: Seqno): AsyncIterable<Uint8Array>;
+}
+declare const PUBLIC_LENGTH_OFFSET: number;
+declare class PageRoom {
+  get hasBytes(): boolean;
+  get isFull(): boolean;
+  get entriesLeft(): number;
+  countWork(entries: number): void;
+  countScanned({ bytes }: DecodedEntry): void;
+  countTransaction({ caller }: Stamped$2): void;
+  countChange({ key, value }: Change, gap?: number): void;
+}
+interface Period {
+  readonly since: number;
+  readonly until: number;
+  readonly firstStamp: {
+    readonly seqno: number;
+    readonly time: number;
+  } | undefined;
+}
+type Piece = string | Uint8Array;
+interface PlacedEntry {
+  readonly seqno: number;
+  readonly file: string;
+  readonly offset: number;
+  readonly bytes: Uint8Array;
+}
+declare class Positions {
+  get count(): number;
+  push(offset: number): void;
+  at(index: number): number;
+  truncate(count: number): void;
+  encode(index?: number, count?: number): Uint8Array;
+  isRemnantIn(file: LedgerFile, end: number): Promise<boolean>;
+  static decode(bytes: Uint8Array): Positions;
+}
+interface Prover {
+  readonly suite: CryptoSuite;
+  readonly secrets: LedgerSecrets;
+  readonly service: ServiceSigner;
+  readonly committed: TxId;
+  readonly now: number;
+}
+interface QueryOptions {
+  readonly suite: CryptoSuite;
+  readonly secrets?: LedgerSecrets;
+  readonly signal?: AbortSignal;
+}
+declare const RECOVERY_SHARES_TABLE = "public:ccf.internal.recovery_shares";
+declare const REMOVED_TABLE = "sealane.removed";
+interface RangeOptions$2 extends QueryOptions {
+  readonly from?: Seqno;
+  readonly to?: Seqno;
+  readonly newestFirst?: boolean;
+  readonly batchBytes?: number;
+}
+interface ReceiptFinding {
+  readonly type: "contained" | "forked" | "cut-off" | "missing" | "archived" | "other-service" | "invalid";
+  readonly txId?: TxId;
+  readonly serviceId?: string;
+  readonly reason?: string;
+}
+interface ReceiptOptions$2 {
+  readonly suite: CryptoSuite;
+  readonly secrets?: LedgerSecrets;
+  readonly claims?: Uint8Array;
+  readonly serviceEndorsements?: readonly string[];
+  readonly service?: ServiceSigner;
+}
+type ReceiptSourceErrorCode = "not-found" | "not-committed" | "not-signed" | "claims-mismatch";
+interface RecoveredSecrets {
+  readonly secrets: readonly LedgerSecret[];
+  readonly openFrom?: Seqno;
+}
+type RecoveryErrorCode = "no-shares" | "bad-share" | "bad-recovery";
+interface RecoveryRecords {
+  readonly shares: RecoveryShares;
+  readonly historical: ReadonlyMap<Seqno, HistoricalSecret>;
+}
+interface RecoveryShares {
+  readonly wrapped: Uint8Array;
+  readonly encryptedShares: ReadonlyMap<string, Uint8Array>;
+  readonly previousStored?: Seqno;
+}
+interface RestoreOptions {
+  readonly suite: CryptoSuite;
+  readonly serviceCertificate: string;
+  readonly secrets: LedgerSecrets;
+  readonly signal?: AbortSignal;
+  readonly replacesCopies?: boolean;
+  readonly dryRun?: boolean;
+}
+interface RestorePlan {
+  readonly last: TxId;
+  readonly backedUp: TxId;
+  readonly keeps?: TxId;
+  readonly startsAt?: number;
+  readonly damage?: string;
+}
+interface RootAt {
+  readonly seqno: Seqno;
+  readonly root: Uint8Array;
+}
+declare const SERVICE_INFO_TABLE = "public:ccf.gov.service.info";
+declare const SIGNATURES_TABLE = "public:ccf.internal.signatures";
+declare const SINGLE_KEY: Uint8Array<ArrayBuffer>;
+declare const SNAPSHOT_EVIDENCE_TABLE = "public:ccf.internal.snapshot_evidence";
+declare const SNAPSHOT_FILE_BYTES_MAX: number;
+declare const STAMP_TABLE = "sealane.stamp";
+declare const STATEMENT_TABLE = "sealane.statement";
+interface SecretKeys {
+  readonly aead: AeadKey;
+  readonly evidence: EvidenceMaker;
+  readonly committer: Committer;
+}
+type ServiceLookup = () => string | undefined;
+interface ServiceSigner {
+  readonly keyPair: KeyPair;
+  readonly issuer: string;
+  readonly subject: string;
+  readonly issuedAt: number;
+}
+interface ShareHolders {
+  readonly keys: ReadonlyMap<string, string>;
+  readonly threshold: number;
+}
+interface ShownMap {
+  readonly name: string;
+  readonly writes: readonly {
+    readonly key: Shown;
+    readonly value: Shown;
+  }[];
+  readonly removes: readonly Shown[];
+}
+declare class SignatureChecker {
+  readonly endorsements: EndorsementCache;
+  constructor(suite: CryptoSuite);
+  check(record: SignatureRecord, at: TxId, tree: MerkleTree, certificateOf: CertificateLookup, serviceCertificate: ServiceLookup): void;
+  checkCoseOnly(record: CoseOnlyRecord, at: TxId, tree: MerkleTree, service: string | undefined): void;
+  checkRoot(record: SignatureRecord, at: TxId, tree: MerkleTree): Uint8Array;
+  checkSignedRoot(record: SignedRoot, at: TxId, tree: MerkleTree): Uint8Array;
+  keyOf(pem: string): {
+    readonly key: PublicKey;
+    readonly id: string;
+    readonly der: Uint8Array;
+  };
+}
+interface SignatureEntry extends LedgerEntry {
+  readonly writeSet: WriteSet;
+}
+interface SignatureFigures {
+  readonly seqno: number;
+  readonly view: number;
+  readonly root: string;
+  readonly node: string;
+  readonly cose: boolean;
+  readonly tree_first_leaf: number;
+  readonly tree_leaves: number;
+  readonly tree_extra_hashes: number;
+}
+interface SignatureRecord {
+  readonly node: NodeId;
+  readonly seqno: Seqno;
+  readonly view: View;
+  readonly root: Uint8Array;
+  readonly sig: Uint8Array;
+  readonly cert?: string;
+  readonly tree: Uint8Array;
+  readonly cose?: CoseSign1;
+  readonly flags?: number;
+}
+type SignedRoot = Pick<SignatureRecord, "seqno" | "view" | "root" | "tree">;
+type SnapshotBytes = Uint8Array | Pick<LedgerFile, "size" | "read">;
+interface SnapshotDigest {
+  readonly seqno: Seqno;
+  readonly digest: Uint8Array;
+}
+declare class SnapshotDirectory {
+  private constructor();
+  static open(directory: string, disk?: Disk): Promise<SnapshotDirectory>;
+  static inspect(directory: string, disk?: Disk): Pick<SnapshotDirectory, "list" | "file">;
+  list(): Promise<SnapshotName[]>;
+  create(at: Seqno): Promise<GrowingSnapshot>;
+  size(name: string): Promise<number>;
+  pieces(name: string, position: number, length: number): AsyncGenerator<Uint8Array, void, undefined>;
+  newest<T>(use: (file: LedgerFile, name: SnapshotName) => Promise<T>, range?: {
+    readonly from: number;
+    readonly to: number;
+  }): Promise<{
+    readonly found: T | undefined;
+    readonly unusable: readonly UnusableSnapshot[];
+  }>;
+  remove(name: string): Promise<void>;
+  prune(keep: number): Promise<string[]>;
+  write({ seqno: at, bytes }: {
+    readonly seqno: Seqno;
+    readonly bytes: Uint8Array;
+  }, evidenceSeqno: Seqno): Promise<void>;
+  commit(at: Seqno, evidenceSeqno: Seqno, receipt: Uint8Array): Promise<string>;
+  store(at: Seqno, evidenceSeqno: Seqno, file: Uint8Array): Promise<string>;
+  read(name: string): Promise<Uint8Array>;
+  file(name: string): Promise<LedgerFile>;
+}
+interface SnapshotEntries {
+  readonly length: number;
+  keys(): Iterable<number>;
+  at(place: number): SnapshotEntry | undefined;
+}
+interface SnapshotEntry {
+  readonly key: Uint8Array;
+  readonly value: Uint8Array;
+  readonly writtenAt: number;
+}
+type SnapshotErrorCode = "bad-snapshot" | "no-snapshot";
+interface SnapshotFigures {
+  readonly name: string;
+  readonly size: number;
+  readonly sha256: string;
+  readonly seqno: number;
+  readonly evidence_seqno: number;
+  readonly entry_size: number;
+  readonly iv: string;
+  readonly flags: number;
+  readonly snapshot_digest: string;
+  readonly receipt_claims_digest: string;
+  readonly public_tables: number;
+  readonly public_entries: number;
+  readonly private_plain_bytes: number;
+  readonly hash_at_snapshot: string;
+  readonly view_history: readonly number[];
+  readonly receipt_keys: readonly string[];
+  readonly receipt_node: string;
+  readonly receipt_root: string;
+}
+interface SnapshotInput {
+  readonly seqno: Seqno;
+  readonly leaf: Uint8Array;
+  readonly viewHistory: readonly number[];
+  readonly maps: Iterable<SnapshotMapState>;
+  release?(): void;
+}
+interface SnapshotMap extends SnapshotMapState {
+  readonly entries: readonly SnapshotEntry[];
+}
+interface SnapshotMapState {
+  readonly name: string;
+  readonly changedAt: number;
+  readonly entries: SnapshotEntries;
+}
+interface SnapshotName {
+  readonly name: string;
+  readonly seqno: number;
+  readonly evidenceSeqno: number;
+  readonly committed: boolean;
+}
+interface SnapshotStart {
+  readonly seqno: Seqno;
+  readonly leaf: Uint8Array;
+  readonly viewHistory: readonly number[];
+}
+interface SourceReceiptOptions extends ReceiptOptions$2 {
+  readonly committed?: Seqno;
+}
+interface Stamped$2 {
+  readonly time: number;
+  readonly caller: Uint8Array | undefined;
+  readonly maps: readonly StampedMap[];
+}
+interface StampedMap {
+  readonly name: string;
+  readonly previous: number;
+  readonly changes: readonly Change[];
+}
+interface StampedState {
+  get(map: string, key: Uint8Array): Uint8Array | undefined;
+  versionOf(map: string, key: Uint8Array): {
+    readonly seqno: number;
+  } | undefined;
+  size(map: string): number;
+  changedAt(map: string): number;
+}
+interface StateQuestion {
+  readonly map: string;
+  readonly prefix: Uint8Array;
+  readonly at: number;
+  readonly cursor: string | undefined;
+  readonly state: StampedState;
+  readonly listMap?: SurveyQuestion["listMap"];
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
+  readonly recoveries: readonly TxId[];
+  linksFor(id: string): LaterLinks;
+}
+declare class StateSurvey {
+  constructor(question: SurveyQuestion);
+  nextFrom(at: number): number;
+  handleWaste(entry: DecodedEntry, room: PageRoom): Making<void>;
+}
+interface StatementFindings {
+  readonly checked: number;
+  readonly unchecked: number;
+}
+type StorageErrorCode = "storage-failed" | "corrupt" | "queue-full" | "committed" | "not-found" | "chunk-full" | "closed";
+interface StorageStats {
+  readonly syncs: number;
+  readonly directorySyncs: number;
+  readonly writes: number;
+  readonly groups: number;
+  readonly tailReads: number;
+}
+interface StoredEntry {
+  readonly seqno: Seqno;
+  readonly flags: number;
+  readonly isSignature: boolean;
+  readonly committable?: boolean;
+  readonly bytes: Uint8Array;
+}
+interface SurveyQuestion {
+  readonly map: string;
+  readonly prefix: Uint8Array;
+  readonly state: StampedState;
+  readonly listMap: ListMap;
+  readonly end: number;
+  readonly committed: number;
+}
+declare const TAG_OFFSET = 8;
+interface TableWatcher {
+  readonly tables: readonly string[];
+  handleSnapshot(rows: WriteSet, writtenAt?: ReadonlyMap<string, number>): void;
+  handleEntry(seqno: Seqno, changes: WriteSet, timeMs: number | undefined): Promise<void>;
+}
+type TakeState = (map: MapHead, start: SnapshotStart) => ((entry: SnapshotEntry) => void) | undefined;
+interface TransactionFigures {
+  readonly seqno: number;
+  readonly view: number;
+  readonly entry_type: number;
+  readonly flags: number;
+  readonly size: number;
+  readonly signature: boolean;
+  readonly public_tables: number;
+  readonly public_writes: number;
+  readonly public_removes: number;
+  readonly private_bytes: number;
+  readonly private_tables: readonly string[] | null;
+  readonly private_plain_sha256: string | null;
+  readonly write_set_digest: string;
+  readonly claims_digest: string | null;
+  readonly commit_evidence: string | null;
+  readonly leaf: string;
+  readonly offset: number;
+  readonly file: string;
+}
+type TreeSuite = Pick<CryptoSuite, "sha256">;
+type TrustErrorCode = "bad-table" | "no-service" | "not-endorsed" | "pending-node" | "bad-service-status" | "other-service";
+interface TrustState {
+  readonly nodes: Readonly<Record<string, NodeRecord>>;
+  readonly certificates: Readonly<Record<string, string>>;
+  readonly service?: {
+    readonly cert: string;
+    readonly status: string;
+  };
+  readonly services: readonly string[];
+  readonly former: readonly string[];
+}
+interface UnusableSnapshot {
+  readonly name: string;
+  readonly error: LedgerError;
+}
+interface VerifiedEntry {
+  readonly entry: DecodedEntry;
+  readonly file: string;
+  readonly offset: number;
+}
+interface VerifiedRecovery extends Pick<LedgerVerified, "firstSeqno" | "serviceCertificates"> {
+  readonly last: TxId;
+  readonly root: Uint8Array;
+  readonly rows: WriteSet;
+  readonly lastSigned: TxId;
+  readonly records: RecoveryRecords;
+  readonly snapshotDigests: ReadonlySet<string>;
+  signatureFrom(seqno: number): RootAt | undefined;
+}
+interface VerifiedSnapshot {
+  readonly snapshot: DecodedSnapshot;
+  readonly base: LedgerBase;
+  readonly evidence: TxId;
+  readonly receipt: ReceiptFacts;
+}
+type VerifyErrorCode = EntryErrorCode | ChainErrorCode | DirectoryErrorCode | TrustErrorCode | SnapshotErrorCode;
+interface VerifyOptions {
+  readonly suite: CryptoSuite;
+  readonly secrets?: LedgerSecrets;
+  readonly serviceCertificate?: string;
+  readonly snapshots?: LedgerSource;
+  readonly after?: Checkpoint;
+  readonly watcher?: TableWatcher;
+}
+interface VerifyRecoveryOptions {
+  readonly suite: CryptoSuite;
+  readonly serviceCertificate: string;
+  readonly tables: readonly string[];
+  readonly until?: TxId | undefined;
+}
+type VerifyResult = LedgerVerified | LedgerRefused;
+interface VerifySnapshotOptions {
+  readonly suite: CryptoSuite;
+  readonly secrets?: LedgerSecrets;
+  readonly serviceCertificates: readonly string[];
+  readonly take?: TakeState;
+}
+declare class ViewStarts {
+  static of(starts: readonly number[]): ViewStarts;
+  get last(): View;
+  append(seqno: number, entryView: number): void;
+  rollback(seqno: number): void;
+  viewAt(seqno: Seqno): View;
+  starts(to: Seqno): number[];
+}
+interface WalkHooks {
+  readonly onBase?: (verified: VerifiedSnapshot) => void;
+  readonly onSnapshot?: (name: string, bytes: Uint8Array, verified: VerifiedSnapshot) => void;
+  readonly checker?: SignatureChecker;
+}
+interface WantedEntry {
+  readonly type: "entry" | "signature";
+  readonly at: number;
+  readonly ahead?: true;
+  readonly towards?: number;
+}
+interface WithBytes {
+  readonly bytes: Uint8Array;
+}
+type WitnessDecision = {
+  readonly status: 200;
+  readonly body: string;
+  readonly checkpoint: SignedCheckpoint;
+  readonly note: string;
+} | {
+  readonly status: 409 | 422;
+  readonly body: string;
+  readonly checkpoint: SignedCheckpoint;
+  readonly size: number;
+} | {
+  readonly status: 400 | 403 | 404;
+  readonly body: string;
+};
+interface WitnessState {
+  readonly signer: NoteSigner;
+  readonly logs: readonly NoteKey[];
+  readonly notes: ReadonlyMap<string, string>;
+}
+type Written = TxId & {
+  readonly writeSet: WriteSet;
+};
+declare function addStamp(suite: CryptoSuite, secrets: LedgerSecrets, state: StampedState, entry: Written, now: number): {
+  readonly writeSet: WriteSet;
+  readonly commitment: Uint8Array;
+};
+declare function archiveBelow(directory: string, target: string, options: ArchiveOptions): Promise<Archived>;
+declare function backUp(source: BackupSource, place: BackupPlace, options: BackupOptions): Promise<BackedUp>;
+declare function backupContents(place: Pick<BackupPlace, "files">): BackupContents;
+declare function backupDirectory(directory: string, disk?: Disk): BackupPlace;
+declare function backupExtent(place: Pick<BackupPlace, "files">): Promise<BackupExtent | undefined>;
+declare function backupPlace(store: Pick<FileStore, "list" | "write" | "remove">): BackupPlace;
+declare function buildReceipt(source: LedgerSource, txId: TxId, options: SourceReceiptOptions): Promise<BuiltReceipt>;
+declare function checkEarlierChunk(suite: CryptoSuite, chunk: FinishedChunk, last: Leaf, pause?: () => Promise<unknown>): Promise<Leaf>;
+declare function checkEntry(suite: CryptoSuite, bytes: Uint8Array): FollowedEntry;
+declare function commitEvidence(suite: CryptoSuite, secrets: LedgerSecrets, entry: TxId & {
+  readonly writeSet?: WriteSet;
+}): string;
+declare function committedSnapshotName(seqno: number, evidenceSeqno: number): string;
+declare function confinedDisk(root: string): LocalDisk;
+declare function decideCosigning({ signer, logs, notes }: WitnessState, request: string, now: number): WitnessDecision;
+declare function decodeEntry(suite: CryptoSuite, secrets: LedgerSecrets | undefined, bytes: Uint8Array): DecodedEntry;
+declare function decodeSnapshot(suite: CryptoSuite, secrets: LedgerSecrets | undefined, file: Uint8Array, take?: TakeState): DecodedSnapshot;
+declare function directoryReader(source: LedgerSource): Promise<EntryReader>;
+declare function directoryStore(directory: string, disk?: Disk): FileStore;
+declare function draftKeyProof(prover: Prover, question: KeyQuestion & {
+  readonly recoveries: readonly TxId[];
+}): Making<Draft>;
+declare function encodeEntry(suite: CryptoSuite, secrets: LedgerSecrets, input: EntryInput): Uint8Array;
+declare function encodeSnapshot(suite: CryptoSuite, secrets: LedgerSecrets, input: SnapshotInput | IterableMaps<SnapshotInput>): EncodedSnapshot;
+declare function entriesDigest(suite: CryptoSuite, digests: readonly Uint8Array[]): Uint8Array;
+declare function entriesFrom(source: LedgerSource, from: number): AsyncGenerator<PlacedEntry, void, undefined>;
+declare function extendLog(source: Omit<BackupSource, "snapshots">, place: LogPlace, options: ExtendOptions): Promise<ExtendedLog | undefined>;
+declare function fileDigest(file: LedgerFile): Promise<Uint8Array>;
+declare function findReceipt(suite: CryptoSuite, receipt: Uint8Array | string, ledger: LedgerFacts, signatureFrom: (seqno: number) => Promise<RootAt | undefined>): Promise<ReceiptFinding>;
+declare function findTransaction(reader: EntryReader, txId: TxId, options: QueryOptions): Promise<DecodedEntry | undefined>;
+declare function finishedChunk(file: LedgerFile): FinishedChunk | undefined;
+declare function firstStamp(state: Pick<StampedState, "get" | "versionOf">): {
+  readonly seqno: number;
+  readonly time: number;
+} | undefined;
+declare function formatCosignRequest(oldSize: number, proof: readonly Uint8Array[], note: string): string;
+declare function inspectLedger(disk: Disk, directory: string, options?: OpenLedgerOptions): Promise<FoundLedger>;
+declare function isDirectory(path: string): Promise<boolean>;
+declare function isListed(name: string, prefixes: readonly string[]): boolean;
+declare function isProvable(map: string): boolean;
+declare function isSignatureEntry(bytes: Uint8Array): boolean;
+declare function lastChangeOf(state: Pick<StampedState, "versionOf" | "changedAt">, map: string): number;
+declare function lastTime(state: Pick<StampedState, "get">): number | undefined;
+declare function lastWritten(source: LedgerSource): Promise<number>;
+declare function leafBefore(suite: CryptoSuite, first: number, entries: Iterable<Uint8Array>): Leaf | undefined;
+declare function ledgerDirectory(directory: string, disk?: Disk): LedgerSource;
+declare function ledgerFigures(source: LedgerSource, options: FiguresOptions): AsyncGenerator<TransactionFigures, FiguresResult, undefined>;
+declare function ledgerFile(disk: Disk, path: string, name: string): Promise<LedgerFile>;
+declare function ledgerWithArchives(directory: string, disk?: Disk): LedgerSource;
+declare function makeConsistencyReceipt(suite: CryptoSuite, service: ServiceSigner, from: number, to: number): Generator<number, Uint8Array, SignatureRecord>;
+declare function makeExportPage(prover: Prover | KeylessProver, question: ExportQuestion): Making<string>;
+declare function makeKeyProof(prover: Prover | KeylessProver, question: KeyQuestion): Making<string>;
+declare function makeRecordedExportPage(prover: Prover, question: ExportQuestion & {
+  readonly recoveries: readonly TxId[];
+}): Making<string | Draft>;
+declare function makeRecovery(suite: CryptoSuite, wrapping: KeyWrapping, { key, from, previous }: NewSecret, { keys, threshold }: ShareHolders): {
+  readonly shares: Uint8Array;
+  readonly historical: Uint8Array;
+};
+declare function makeStatePage(prover: Prover, question: StateQuestion): Making<string | Draft>;
+declare function memoryLedger(disk?: MemoryDisk, options?: OpenLedgerOptions): Promise<OpenedLedger>;
+declare function memorySource(files: ReadonlyMap<string, Uint8Array>): LedgerSource;
+declare function missingFromArchives(directory: string, first: number): Promise<{
+  readonly from: number;
+  readonly isGap: boolean;
+  readonly folders: readonly string[];
+} | undefined>;
+declare const nodeDisk: LocalDisk;
+declare function openLedger(directory: string, { disk, ...options }?: OpenLedgerOptions & {
+  readonly disk?: Disk;
+}): Promise<OpenedLedger>;
+declare function parseEntryHeader(bytes: Uint8Array, offset?: number, bytesMax?: number): EntryHeader;
+declare function parseLedgerSecrets(text: string): LedgerSecret[] | undefined;
+declare function parseSnapshotName(name: string): SnapshotName | undefined;
+declare function piecesOf(file: LedgerFile): AsyncGenerator<Uint8Array, void, undefined>;
+declare function planRestore(place: Pick<BackupPlace, "files">, to?: TxId): Promise<RestorePlan>;
+declare function proveKey(source: LedgerSource, { map, key: given, at }: {
+  readonly map: string;
+  readonly key: Uint8Array | string;
+  readonly at: Moment | undefined;
+}, options: LedgerProverOptions): Promise<FromLedger<string>>;
+declare function provePeriod(source: LedgerSource, period: Pick<ExportQuestion, "map" | "since"> & {
+  readonly prefix: Uint8Array | string;
+  readonly until: number | undefined;
+}, options: LedgerProverOptions): Promise<FromLedger<AsyncGenerator<string, void>>>;
+declare function provisionalSnapshotName(seqno: number, evidenceSeqno: number): string;
+declare function queryEntries(reader: EntryReader, options: RangeOptions$2): AsyncGenerator<DecodedEntry, void, undefined>;
+declare function queryKey(reader: EntryReader, map: string, key: Uint8Array, options: RangeOptions$2): AsyncGenerator<KeyChange, void, undefined>;
+declare function readArchiveNote(directory: string, disk?: Disk): Promise<ArchiveNote>;
+declare function readChunk({ name, first, last, file }: FinishedChunk, from: number, to: number, bytesMax: number): Promise<Uint8Array[]>;
+declare function readRecovery(source: LedgerSource, suite: CryptoSuite, snapshots?: LedgerSource, onDamage?: (entry: number, error: Error) => void): Promise<RecoveryRecords>;
+declare function readSnapshot(suite: CryptoSuite, secrets: LedgerSecrets | undefined, file: SnapshotBytes, take?: TakeState): Promise<DecodedSnapshot>;
+declare function receiptOf(entry: DecodedEntry, signatureEntry: DecodedEntry, options: ReceiptOptions$2 & {
+  readonly nodeCertificate?: string;
+}): BuiltReceipt;
+declare function recoverSecrets(suite: CryptoSuite, records: RecoveryRecords, shares: readonly Uint8Array[]): RecoveredSecrets;
+declare function restoreLedger(place: Pick<BackupPlace, "files">, target: BackupPlace, plan: RestorePlan, options: RestoreOptions): Promise<readonly string[]>;
+declare function restoreSource(place: Pick<BackupPlace, "files">): Promise<BackupContents>;
+declare function shownMaps(writeSet: WriteSet): ShownMap[];
+declare function signIdentities(suite: CryptoSuite, current: KeyPair, former: readonly FormerIdentity[]): object;
+declare function snapshotBase(suite: CryptoSuite, snapshot: DecodedSnapshot): LedgerBase;
+declare function snapshotDirectory(directory: string, disk?: Disk): LedgerSource;
+declare function snapshotEvidence({ seqno, digest }: SnapshotDigest): {
+  readonly writeSet: WriteSet;
+  readonly claimsDigest: Uint8Array;
+};
+declare function snapshotSteps(suite: CryptoSuite, secrets: LedgerSecrets, input: SnapshotInput | IterableMaps<SnapshotInput>): Generator<Uint8Array | undefined, SnapshotDigest & WithBytes, undefined>;
+declare function splitEntries(bytes: Uint8Array): Uint8Array[];
+declare function statementWrites(text: string): WriteSet;
+declare function takeNothing(): undefined;
+declare function timeOf(writeSet: WriteSet): number | undefined;
+declare function trailBefore(entry: Written, map: string, key: Uint8Array): number | undefined;
+declare function trailHead(state: Pick<StampedState, "versionOf" | "size">, map: string, key: Uint8Array): number;
+declare const unlessMissing: (error: unknown) => undefined;
+declare function verifiedEntries(source: LedgerSource, options: VerifyOptions, checker?: SignatureChecker | WalkHooks): AsyncGenerator<VerifiedEntry, VerifyResult, undefined>;
+declare function verifyLedger(source: LedgerSource, options: VerifyOptions, checker?: SignatureChecker | WalkHooks): Promise<VerifyResult>;
+declare function verifyLedgerContains(source: LedgerSource, options: Omit<VerifyOptions, "after">, receipts: readonly (Uint8Array | string)[]): Promise<ContainsResult>;
+declare function verifyRecovery({ ledger, snapshots }: BackupContents, { suite, serviceCertificate, tables, until }: VerifyRecoveryOptions): Promise<VerifiedRecovery>;
+declare function verifySnapshot(file: SnapshotBytes, options: VerifySnapshotOptions): Promise<VerifiedSnapshot>;
+declare function verifySnapshotFile({ name, seqno, evidenceSeqno }: Pick<SnapshotName, "name" | "seqno" | "evidenceSeqno">, file: SnapshotBytes, options: VerifySnapshotOptions): Promise<VerifiedSnapshot>;
+declare function verifyStatements(source: LedgerSource, options: {
+  readonly suite: CryptoSuite;
+  readonly secrets: LedgerSecrets;
+  onTime?(ms: number): void;
+}, verified: Pick<LedgerVerified, "firstSeqno" | "entries">): Promise<LedgerRefused | ({
+  readonly ok: true;
+} & StatementFindings)>;
+declare function writeAtomically(path: string, content: Piece | Iterable<Piece> | AsyncIterable<Piece>, { mode, draft, isShared, disk }?: AtomicWriteOptions): Promise<void>;
+
+// packages/monitor
+interface AuditMonitorOptions {
+  readonly listen: {
+    readonly host: string;
+    readonly port: number;
+  };
+  readonly log: string;
+  readonly status: () => Promise<{
+    readonly problem: string | undefined;
+    readonly waiting: number;
+    readonly oldestAgeMs: number;
+    readonly tables: readonly {
+      readonly state: string;
+    }[];
+  }>;
+  readonly onError: (error: unknown) => void;
+}
+type Level$2 = "info" | "warn" | "error";
+type Logger = {
+  readonly [level in Level$2]: (fields: object, message: string) => void;
+};
+interface Monitor {
+  readonly url: string | undefined;
+  readonly observer: (event: NodeEvent) => void;
+  readonly observeTraffic?: boolean;
+  watch(node: RunningNode): void;
+  stop(): void;
+}
+interface MonitorOptions {
+  readonly dataDir: string;
+  readonly listen?: {
+    readonly host: string;
+    readonly port: number;
+  };
+  readonly logger?: Logger;
+  readonly disk?: Parameters<typeof lastBackup>[1];
+}
+interface PublisherMonitor {
+  readonly url: string;
+  handleRun(outcome: "done" | "failed" | "contradicted"): void;
+  handleCheckpoint(size: number, hasQuorum?: boolean): void;
+  handleWitness(witness: string, outcome: WitnessOutcome): void;
+  stop(): void;
+}
+interface PublisherMonitorOptions {
+  readonly listen: {
+    readonly host: string;
+    readonly port: number;
+  };
+  readonly witnesses: readonly string[];
+  readonly onError: (error: unknown) => void;
+}
+type WitnessOutcome = {
+  readonly type: "cosigned";
+  readonly size: number;
+} | {
+  readonly type: "refused";
+} | {
+  readonly type: "unreachable";
+};
+declare function startAuditMonitor(options: AuditMonitorOptions): Promise<{
+  readonly url: string;
+  stop(): void;
+}>;
+declare function startMonitor(options: MonitorOptions): Promise<Monitor>;
+declare function startPublisherMonitor(options: PublisherMonitorOptions): Promise<PublisherMonitor>;
+
+// packages/node
+declare const ALWAYS: CertificateTimes;
+type Answer$2<Value, More> = Value extends object ? Flat<unknown extends More ? Serialized<Value> : WithCommit<Serialized<Value>>> : unknown extends More ? Serialized<Value> : More;
+interface Answer$3 {
+  readonly status: number;
+  readonly body: Uint8Array;
+  readonly contentType?: string;
+  readonly location?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly watch?: {
+    readonly next: Seqno;
+    readonly isEmpty: boolean;
+  };
+}
+type AnySchema = Schema<unknown, unknown>;
+type ApiHandler = (request: ApiRequest, gone?: AbortSignal) => Promise<Answer$3 | FileAnswer>;
+interface ApiHandlers {
+  readonly handleRequest: ApiHandler;
+  readonly openSession: SessionOpener;
+  readonly lastCommit?: () => string | undefined;
+}
+interface ApiRequest extends Omit<ClientRequest, "id" | "headers"> {
+  readonly headers: $nodehttp.IncomingHttpHeaders;
+}
+interface App<Endpoints = unknown> extends ApplicationTypes<Endpoints> {
+  readonly name: string;
+  readonly routes: readonly Route[];
+  readonly authenticate: readonly Authenticator[];
+  readonly inspect: Rule | Everyone;
+  readonly browse?: Rule<{
+    readonly map: string;
+  }> | Everyone | undefined;
+  readonly browsedMaps?: ReadonlySet<string>;
+  readonly roles?: readonly string[];
+  readonly headers: readonly string[];
+  readonly issuers: readonly string[];
+  readonly scheduled: Readonly<Record<string, Scheduled>>;
+  readonly indexedMaps: readonly IndexedMap[];
+  readonly migrations: readonly Migration[];
+  readonly shownMaps: ReadonlySet<string>;
+}
+interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
+  readonly name: string;
+  readonly authenticate?: readonly Authenticator[];
+  readonly inspect?: Rule | Everyone;
+  readonly browse?: Rule<{
+    readonly map: string;
+  }> | Everyone;
+  readonly endpoints?: {
+    readonly [Path in keyof Endpoints]: Endpoint<Path, Endpoints[Path]> & SendableResult<never>;
+  };
+  readonly scheduled?: Readonly<Record<string, Scheduled>>;
+  readonly indexedMaps?: readonly IndexedMap[];
+  readonly migrations?: readonly Migration[];
+  readonly shownMaps?: readonly {
+    readonly name: string;
+  }[];
+}
+type ArchiveStore = Pick<FileStore, "location" | "list">;
+interface AskAgainOptions {
+  readonly serviceCertificate: string;
+  readonly nodes: readonly NetworkNode[];
+  readonly lastSeqno: () => Seqno;
+  readonly patienceMs: number;
+  readonly signal: AbortSignal;
+}
+interface Asked$2<Path, Nobody, Params, Query, Reply> {
+  readonly allow: Rule<NoInfer<OutputOf<Params, PathParams<Path>>>> | Everyone<Nobody>;
+  readonly params?: Params;
+  readonly query?: Query;
+  readonly reply?: Reply;
+  readonly conditional?: boolean;
+}
+interface Asker {
+  readonly serviceCertificate: string;
+  readonly identity?: TlsIdentity;
+  readonly signal: AbortSignal;
+  readonly problems?: Problems | undefined;
+  readonly standIns?: StandIns | undefined;
+}
+type AttestationOptions = SnpAttestation | VirtualAttestation;
+interface Attested {
+  readonly quote: Quote;
+  readonly claims: Claims;
+  readonly verifyQuote: QuoteVerifier;
+}
+interface AuthenticationContext {
+  readonly state: Reader;
+  readonly now: number;
+  readonly suite: Pick<CryptoSuite, "sha256">;
+  readonly tokens?: TokenSignatures | undefined;
+  readonly unknownKey?: (issuer: string, kid: string | undefined) => RequestError | undefined;
+}
+interface Authenticator {
+  readonly headers?: readonly string[];
+  readonly issuer?: string;
+  identify(credentials: Credentials$3, context: AuthenticationContext): Caller | undefined;
+}
+interface Beginning {
+  readonly keyring: Keyring;
+  readonly start: Start;
+  readonly ledger: FileLedger;
+  readonly snapshots: SnapshotStore;
+  readonly unread?: Unread | undefined;
+  readonly core: NodeCore;
+  readonly state: NodeState;
+}
+declare class BehindFile {
+  state: "unused" | "written" | "lost";
+  constructor(directory: string, disk: Disk, files: SmallFiles, checkOwner: () => Promise<void>);
+  open(): Promise<void>;
+  write(committed: Committed): Promise<void>;
+}
+interface BindOutput {
+  readonly type: "bind";
+  readonly needs: Formats;
+}
+type BodyOf<Value> = Value extends DetailedReply<infer Body> ? Body : Value;
+declare const CLOCKS_DIFFER_MS_MAX = 10000;
+interface Caller {
+  readonly id: string;
+  readonly roles: readonly string[];
+  readonly isProgramsWord?: true;
+}
+interface Carried extends Required<Pick<LedgerBase, "leaf" | "viewHistory" | "bytes">> {
+  readonly spacing: SpacingMark | undefined;
+  readonly writeIds: Uint8Array;
+}
+type CertificateName = "service" | "node" | "web";
+interface CertificateOutput {
+  readonly type: "certificate";
+  readonly certificate: Uint8Array;
+  readonly serviceCertificate: Uint8Array;
+  readonly introduction?: Uint8Array;
+}
+type CheckpointStart = Generator<IndexWork, string | undefined, undefined>;
+declare class Checkpoints {
+  constructor(store: Store, paged: NonNullable<Store["paged"]>, carriedAt: (at: Seqno) => Uint8Array);
+  get cache(): CacheState;
+  get isWorthwhile(): boolean;
+  get isDue(): boolean;
+  get dueMs(): number;
+  handleAppend(writeSet: WriteSet, bytes: number, isSignature: boolean, isEvidence: boolean): void;
+  handleTurn(nowMs: number): Seqno | undefined;
+  hurry(nowMs: number): Seqno | undefined;
+  handleSynced(isSynced: boolean): void;
+}
+interface Circumstances extends Pick<EndpointRequest, "caller" | "now" | "random"> {
+  readonly suite: Pick<CryptoSuite, "sha256">;
+  readonly ledgerMs?: number;
+  readonly newestFormats?: Formats | undefined;
+}
+interface ClientConnection {
+  readonly callerCertificate?: Uint8Array | undefined;
+  readonly remoteAddress?: string | undefined;
+  readonly way?: Extract<Way, "client" | "web">;
+}
+interface ClientRequest extends ClientConnection {
+  readonly id: number;
+  readonly method: string;
+  readonly path: string;
+  readonly headers?: Headers$2;
+  readonly body: Uint8Array;
+  readonly from?: Seqno;
+}
+declare class ClockComparisons {
+  handleAnswers(answers: readonly (number | undefined)[], knowsPrimary: boolean): {
+    readonly aheadMs: number | undefined;
+    readonly majority: MajorityTime;
+    readonly againInMs: number;
+  };
+}
+interface Cluster extends AsyncDisposable {
+  readonly nodes: readonly RunningNode[];
+  readonly urls: readonly string[];
+  readonly serviceCertificate: string;
+  readonly memberKey: string;
+  stop(): Promise<void>;
+}
+interface ClusterOptions extends Omit<NodeOptions, "dataDir" | "service" | "node" | "api" | "signal" | "standIns">, Pick<NewService, "curve"> {
+  readonly nodes?: number;
+  readonly dir?: string;
+  readonly users?: Readonly<Record<string, TestUser>>;
+}
+type Committed = Readonly<$sealanewireinternal.shape.TypeOf<typeof Committed$2>>;
+declare const Committed$2: $sealanewireinternal.shape.Shape<{
+  readonly seqno: number;
+  readonly view: number;
+}>;
+interface Conditions {
+  readonly ifMatch: readonly string[] | undefined;
+  readonly ifNoneMatch: readonly string[] | undefined;
+}
+interface CoreConfig extends LogConfig {
+  readonly app: App;
+  readonly timeOfDayMs?: number;
+  readonly tokens?: TokenSignatures;
+  readonly tellsHost?: boolean;
+  readonly fetchesKeys?: boolean;
+  readonly upgradeAfterMs?: number;
+  readonly isEmbedded?: boolean;
+  readonly replaceAfterMs?: number;
+  readonly answersBytesMax?: number;
+  readonly development?: boolean;
+  readonly observe: boolean;
+  readonly observeTraffic?: boolean;
+}
+type Cost = "memory" | "signature" | "files" | "entry";
+interface Credentials$3 {
+  readonly headers: Headers$2;
+  readonly callerCertificate?: Uint8Array | undefined;
+}
+declare class DataDir {
+  readonly path: string;
+  readonly disk: LocalDisk;
+  readonly keyFiles: KeyFiles | undefined;
+  readonly room: Room;
+  readonly behind: BehindFile;
+  readonly damage: KnownDamage;
+  readonly observer: ((event: NodeEvent) => void) | undefined;
+  readonly attestation: QuoteFormat | undefined;
+  constructor(path: string, observer?: (event: NodeEvent) => void, attestation?: QuoteFormat, disk?: LocalDisk);
+  get isTemporary(): boolean;
+  get snapshotsPath(): string;
+  get ledgerPath(): string;
+  get asBackup(): BackupPlace;
+  diskFor(folder: string): LocalDisk;
+  openSnapshots(): Promise<SnapshotStore>;
+  claim(): Promise<void>;
+  get lost(): Promise<NodeError>;
+  checkLately(): Promise<void>;
+  release(): Promise<void>;
+  names(folder?: "ledger" | "snapshots"): Promise<string[]>;
+  holdsNode(): Promise<boolean>;
+  wasAttested(): Promise<boolean>;
+  readNode(): Promise<NodeFile>;
+  readEmbedded(): Promise<string | undefined>;
+  noteEmbedded(app: string | undefined): Promise<void>;
+  keepOutOfGit(isNew: boolean): Promise<void>;
+  writeNode(file: NodeFile): Promise<void>;
+  readHardState(): Promise<HardState$2>;
+  findHardState(): Promise<HardState$2 | undefined>;
+  writeHardState(hardState: HardState$2): Promise<void>;
+  noteView(current: View): Promise<void>;
+  clearLedger(): Promise<void>;
+  setLedgerAside(): Promise<void>;
+  setAside(name: string): Promise<void>;
+  makeWay(serviceCertificate?: string): Promise<void>;
+}
+declare class Deferred<T> {
+  readonly promise: Promise<T>;
+  resolve: (value: T) => void;
+  reject: (reason: Error) => void;
+  constructor();
+}
+interface Description$2 {
+  readonly roles?: readonly string[];
+  readonly isOpen: boolean;
+  readonly isConditional?: boolean;
+  readonly params?: Optional<AnySchema>;
+  readonly query?: Optional<AnySchema>;
+  readonly body?: Optional<AnySchema>;
+  readonly reply?: Optional<AnySchema>;
+}
+declare class DetailedReply<Body> {
+  readonly body: Body;
+  readonly details: ReplyDetails;
+  constructor(body: Body, details: ReplyDetails);
+}
+type Direction = "sent" | "received";
+interface DiskSpace {
+  readonly freeBytes: number;
+  readonly sizeBytes: number;
+}
+type Displaced<Json> = Json extends {
+  readonly txId: unknown;
+} ? {
+  readonly result: Json;
+} : "txId" extends keyof Json ? {
+  readonly result?: Json;
+} : unknown;
+interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
+  readonly app: App;
+  readonly lastCommit: string;
+  openSession(link: SessionLink): OpenSession | undefined;
+}
+interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer" | "signal"> {
+  readonly cacheBytes?: number | undefined;
+  readonly app: App | "unknown" | undefined;
+  readonly naming: Authenticator;
+  readonly create?: boolean;
+  readonly restoring?: RestoreService;
+  readonly clock?: (() => number) | undefined;
+  readonly isTemporary?: boolean;
+}
+interface EncryptionKey {
+  readonly wrapping: KeyWrapping;
+  readonly publicKey: string;
+  readonly privateKey: Uint8Array;
+}
+type Endpoint<Path = never, T = unknown> = (ReadEndpoint | WriteEndpoint$2 | HistoryEndpoint) & {
+  readonly types?: (path: Path) => T;
+};
+interface EndpointReply extends ReplyDetails {
+  readonly body: Readonly<Record<string, unknown>>;
+}
+interface EndpointRequest<Params = unknown, Query = unknown, Body = unknown, Who = Caller | undefined> {
+  readonly caller: Who;
+  readonly params: Params;
+  readonly query: Query;
+  readonly body: Body;
+  readonly now: number;
+  readonly random: Random;
+  readonly conditions?: Conditions | undefined;
+}
+interface EntryMigration<K, V> {
+  readonly map: MapHandle<K, V>;
+  readonly each: (tx: Transaction, key: K, value: V, context: MigrationContext) => void;
+}
+interface EventOutput {
+  readonly type: "event";
+  readonly event: NodeEvent;
+}
+interface Everyone<Nobody = undefined> {
+  readonly nobody: Nobody;
+}
+type FaultCode = "primary-fault" | "ledger-damaged" | "nothing-to-recover" | "views-used-up" | "release-too-old" | "application-too-new";
+declare class FaultError extends Error {
+  readonly name = "FaultError";
+  readonly code: FaultCode;
+  constructor(code: FaultCode, message: string, options?: ErrorOptions);
+}
+type FetchKeysOutput = {
+  readonly type: "fetch-keys";
+  readonly issuer: string;
+};
+interface FetchPastOutput {
+  readonly type: "fetch-past";
+  readonly last: number;
+  readonly apiAddress: string;
+}
+interface FetchedSnapshot extends KnownSnapshot {
+  readonly file: GrowingSnapshot;
+}
+interface FileAnswer {
+  readonly status: 200 | 206;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly bytes: number;
+  readonly pieces: AsyncIterable<Uint8Array>;
+  readonly timeoutMs: number;
+  readonly givesWay: AbortSignal;
+  done(): void;
+}
+type Flat<T> = {
+  [Key in keyof T]: T[Key];
+};
+declare const Formats: $sealanewireinternal.shape.Shape<{
+  readonly formats: number;
+  readonly release: string;
+}>;
+type Formats = $sealanewireinternal.shape.TypeOf<typeof Formats>;
+interface Founding {
+  readonly nodes: readonly [
+    PlannedNode,
+    ...PlannedNode[]
+  ];
+  readonly service: NewService;
+  readonly voters: readonly string[];
+  readonly actions?: readonly GovernanceAction[];
+  readonly signal: AbortSignal;
+}
+type Guard = (write: () => Promise<void>) => Promise<void>;
+interface GuardedRoute extends RoutePattern {
+  readonly right: Right;
+  readonly description?: Description$2;
+  readonly parameters?: readonly string[];
+}
+interface HandlersByKind<Bodies> {
+  readonly reads?: Readonly<Record<string, ReadHandler>>;
+  readonly writes?: {
+    readonly [Key in keyof Bodies]: WriteEndpoint<Bodies[Key]>;
+  };
+  readonly histories?: Readonly<Record<string, HistoryHandler>>;
+}
+type Happening = {
+  readonly type: "exchange";
+  readonly peer: NodeId;
+  readonly step: string;
+  readonly direction: Direction;
+  readonly version?: number;
+} | {
+  readonly type: "header";
+  readonly peer: NodeId;
+  readonly direction: Direction;
+  readonly kind: string;
+  readonly view: View;
+  readonly seqno?: Seqno;
+  readonly prevSeqno?: Seqno;
+  readonly commitSeqno?: Seqno;
+  readonly bytes: number;
+  readonly entries: number;
+} | {
+  readonly type: "forwarded";
+  readonly peer: NodeId;
+  readonly direction: Direction;
+  readonly what: ForwardedHeader$2["type"];
+  readonly count: number;
+  readonly bytes: number;
+} | {
+  readonly type: "channel";
+  readonly peer: NodeId;
+  readonly state: string;
+  readonly open: boolean;
+} | {
+  readonly type: "rejected";
+  readonly peer: NodeId;
+  readonly code: string;
+} | {
+  readonly type: "role";
+  readonly role: Role$2;
+  readonly view: View;
+} | {
+  readonly type: "snapshot-failed";
+  readonly seqno: Seqno;
+  readonly problem: SnapshotProblem;
+  readonly message: string;
+} | {
+  readonly type: "snapshot-skipped";
+  readonly name: string;
+  readonly why: string;
+} | {
+  readonly type: "rebuilding";
+  readonly why: string;
+  readonly map?: string;
+} | {
+  readonly type: "skipped-ahead";
+  readonly from: number;
+  readonly to: number;
+} | {
+  readonly type: "problem";
+  readonly what: string;
+  readonly why: string | undefined;
+} | {
+  readonly type: "asked";
+  readonly id: number;
+  readonly route: string;
+  readonly traceparent?: string;
+  readonly tracestate?: string;
+  readonly path?: string;
+} | {
+  readonly type: "answered";
+  readonly id: number;
+  readonly status: number;
+} | {
+  readonly type: "migration";
+  readonly name: string;
+  readonly failure?: string;
+} | {
+  readonly type: "application-failed";
+  readonly what: string;
+  readonly why: string;
+} | {
+  readonly type: "formats";
+  readonly formats: number;
+} | {
+  readonly type: "web-certificate";
+  readonly problem: string | undefined;
+} | {
+  readonly type: "issuer";
+  readonly issuer: string;
+  readonly state: "fetched" | "failed" | "idle";
+  readonly problem?: string;
+} | {
+  readonly type: "transfer";
+  readonly to: NodeId;
+  readonly outcome: TransferOutcome;
+} | {
+  readonly type: "replaced";
+  readonly node: NodeId;
+  readonly by: NodeId;
+  readonly silentMs: number;
+  readonly heldOnly?: {
+    readonly first: number;
+    readonly last: number;
+  };
+} | {
+  readonly type: "removal-unconfirmed";
+  readonly by: readonly NodeId[];
+} | {
+  readonly type: "joiner";
+  readonly id: NodeId;
+  readonly apiAddress: string;
+} | {
+  readonly type: "appended";
+  readonly seqno: Seqno;
+} | {
+  readonly type: "clock";
+  readonly aheadMs: number;
+  readonly isTie?: boolean;
+} | {
+  readonly type: "shed";
+  readonly count: number;
+} | {
+  readonly type: "disk";
+  readonly state: DiskState;
+  readonly freeBytes: number;
+  readonly lacksDescriptors?: true;
+} | {
+  readonly type: "synced";
+  readonly durationMs: number;
+} | {
+  readonly type: "commit";
+  readonly txId: TxId;
+};
+interface HardState$2 {
+  readonly view: View;
+  readonly votedFor: NodeId | undefined;
+  readonly commitSeqno: Seqno;
+  readonly promisedMs?: number;
+  readonly needs?: Formats;
+}
+interface Held extends Holding {
+  readonly archives: readonly string[];
+  readonly wants?: number | undefined;
+  readonly skipsAhead?: boolean | undefined;
+}
+interface HeldDirectory {
+  check(): Promise<void>;
+  release(): Promise<void>;
+}
+interface HistoryEndpoint {
+  readonly type: "history";
+  readonly isOfMap?: boolean;
+  readonly description: Description$2;
+  run(state: Reader, request: RoutedRequest, circumstances: Circumstances): KeyHistory$3 | MapHistory;
+}
+type HistoryHandler = (request: PlainRequest<undefined>) => KeyHistory;
+type HistoryRoute = HistoryEndpoint & GuardedRoute;
+interface Host {
+  readonly state: NodeState;
+  readonly keyring: Keyring;
+  readonly asker: Asker;
+  handle(input: Input$2): void;
+  handleRequest(request: Omit<ClientRequest, "id">): Promise<Answer$3>;
+}
+type Input$2 = {
+  readonly type: "tick";
+} | {
+  readonly type: "work";
+} | {
+  readonly type: "flush";
+} | {
+  readonly type: "leave";
+} | {
+  readonly type: "stop";
+} | {
+  readonly type: "clock";
+  readonly wallMs: number;
+  readonly sleptMs?: number;
+} | {
+  readonly type: "clock-compared";
+  readonly aheadMs: number | undefined;
+  readonly majority?: MajorityTime;
+} | {
+  readonly type: "peer-down";
+  readonly node: NodeId;
+} | {
+  readonly type: "disk";
+  readonly state: DiskState;
+} | {
+  readonly type: "request";
+  readonly request: ClientRequest;
+} | {
+  readonly type: "gone";
+  readonly id: number;
+} | SessionInput | {
+  readonly type: "persisted";
+  readonly token: number;
+} | {
+  readonly type: "bound";
+  readonly formats: number;
+} | {
+  readonly type: "issuer-keys";
+  readonly issuer: string;
+  readonly keys: IssuerKeys;
+} | {
+  readonly type: "issuer-fetched";
+  readonly issuer: string;
+  readonly problem?: string | undefined;
+} | {
+  readonly type: "network";
+  readonly from?: NodeId | undefined;
+  readonly nodes: readonly NetworkNode[];
+} | {
+  readonly type: "moved";
+  readonly nodes: readonly Pick<NetworkNode, "id" | "nodeAddress">[];
+} | {
+  readonly type: "snapshot-stored";
+  readonly seqno: Seqno;
+  readonly failure?: string;
+} | {
+  readonly type: "entries";
+  readonly id: number;
+  readonly entries: readonly Uint8Array[];
+  readonly firstHeld?: Seqno;
+  readonly problem?: string | undefined;
+} | ({
+  readonly type: "held";
+} & Held) | {
+  readonly type: "past-fetched";
+  readonly hasWorked: boolean;
+} | {
+  readonly type: "files-damaged";
+  readonly isOfState: boolean;
+} | {
+  readonly type: "snapshot-missed";
+};
+type InquireOutput = {
+  readonly type: "inquire";
+  readonly addresses: readonly string[];
+};
+interface JoinService {
+  readonly type: "join";
+  readonly url: string;
+  readonly serviceCertificate: string;
+  readonly from?: "snapshot" | "beginning";
+}
+interface JoinTarget extends Omit<JoinService, "type"> {
+  readonly others?: readonly string[];
+  readonly isBack?: boolean;
+  readonly since?: Seqno;
+}
+type Joiner = Pick<Site, "keys" | "record" | "problems" | "signal" | "settings">;
+interface JwtChoices extends Omit<JwtOptions, "audience"> {
+  readonly audience?: string | readonly string[];
+  readonly client?: string | readonly string[];
+}
+interface JwtOptions {
+  readonly issuer: string;
+  readonly audience: string;
+  readonly roles?: (claims: Readonly<Record<string, unknown>>) => readonly string[];
+  readonly rolesClaim?: string;
+}
+interface KeptSecret extends LedgerSecret {
+  readonly isLearned?: true;
+}
+declare class KeyFiles {
+  constructor(files: SmallFiles);
+  readPrivate(): Promise<PrivateFile>;
+  writePrivate(file: PrivateFile): Promise<void>;
+  writeKeys(keys: NodeKeys, keyring?: Keyring): Promise<void>;
+  writeLedgerSecrets(secrets: readonly KeptSecret[]): Promise<void>;
+  readMemberKey(name: string): Promise<string | undefined>;
+  writeMemberKey(name: string, publicPem: string, privatePem: string): Promise<void>;
+}
+type KeyHistory = KeyHistory$3;
+interface KeyHistory$3 {
+  readonly map: string;
+  readonly key: Uint8Array;
+  show(value: Uint8Array): unknown;
+  showKey?(key: Uint8Array): unknown;
+  readonly hidesCallers?: boolean;
+  readonly namesCodecs?: boolean;
+}
+interface Keyring {
+  readonly service: ServiceKeys;
+  readonly certificate: Uint8Array;
+  readonly ledgerSecrets: readonly KeptSecret[];
+  readonly nodes: readonly NetworkNode[];
+  readonly view?: View;
+  readonly formerServices?: readonly Uint8Array[];
+  readonly introduction?: Uint8Array;
+}
+declare class KnownDamage {
+  isKnown: boolean;
+  constructor(place: Place, problems: Problems);
+  sync(): Promise<void>;
+}
+declare class KnownSecrets {
+  readonly current: LedgerSecrets;
+  constructor(suite: CryptoSuite, given: readonly LedgerSecret[], own: {
+    readonly id: NodeId;
+    readonly key: EncryptionKey | undefined;
+  });
+  get latest(): LedgerSecret;
+  get kept(): KeptSecret[];
+  decode(bytes: Uint8Array): DecodedEntry;
+  decodeAll(entries: readonly Uint8Array[], first: Seqno): DecodedEntry[];
+  handleAppend(writeSet: WriteSet, at: Seqno): boolean;
+  makeSecret(from: Seqno): void;
+  handleRollback(to: Seqno): boolean;
+}
+interface KnownSnapshot {
+  readonly name: SnapshotName;
+  readonly digests: PieceDigests;
+}
+interface LateHost {
+  readonly asker: Asker;
+  readonly keyring: Keyring;
+  readonly core: {
+    readonly replication: {
+      readonly lastSeqno: number;
+    };
+  };
+  stop(): Promise<void>;
+}
+interface ListenOptions$2 {
+  readonly host: string;
+  readonly port: number;
+  readonly published?: string;
+}
+type Lists = Readonly<Record<string, readonly string[]>>;
+declare class LocalNode implements RunningNode {
+  readonly nodeId: NodeId;
+  readonly nodeAddress: string;
+  readonly apiAddress: string;
+  readonly apiUrl: string;
+  readonly webAddress: string | undefined;
+  readonly ready: Promise<void>;
+  readonly retired: Promise<void>;
+  readonly closed: Promise<void>;
+  private constructor();
+  static start(setup: Setup, openPorts: (handlers: PortHandlers) => Promise<NodePorts>, way: Starter): Promise<LocalNode>;
+  get keys(): NodeKeys;
+  get serviceCertificate(): string | undefined;
+  get quoteWarnings(): readonly string[];
+  get unendorsedHost(): string | undefined;
+  state(): NodeState;
+  get upgrade(): UpgradeState | undefined;
+  get vitals(): Vitals | undefined;
+  get certificateEnds(): ReadonlyMap<CertificateName, number>;
+  handOver(): Promise<void>;
+  stop(): Promise<void>;
+}
+interface LogConfig extends LogKeys, Voting {
+  readonly keyPair: KeyPair;
+  readonly certificate: Uint8Array;
+  readonly service: ServiceKeys;
+  readonly nodeAddress: string;
+  readonly apiAddress: string;
+  readonly start: Start;
+  readonly timing: Timing;
+  readonly signing: SigningLimits;
+  readonly snapshotEvery?: number;
+  readonly attested?: Attested;
+}
+interface LogKeys {
+  readonly suite: CryptoSuite;
+  readonly app?: {
+    readonly indexedMaps: readonly IndexedMap[];
+  };
+  readonly id: NodeId;
+  readonly ledgerSecrets: readonly LedgerSecret[];
+  readonly encryption?: EncryptionKey;
+  readonly release?: Release;
+  readonly pages?: PageFile | undefined;
+}
+declare class LogState {
+  readonly store: Store;
+  readonly ledger: Ledger;
+  readonly secrets: KnownSecrets;
+  readonly writeIds: WriteIds;
+  readonly checkpoints: Checkpoints | undefined;
+  readonly suite: CryptoSuite;
+  constructor({ suite, app, id, ledgerSecrets, encryption, release, pages }: LogKeys, snapshot?: StartSnapshot);
+  get isWorthSnapshot(): boolean;
+  get bytesSinceSnapshot(): number;
+  get nodes(): readonly RecordedNode[];
+  certificateOf(id: NodeId): string | undefined;
+  entryAt(seqno: Seqno): Uint8Array | undefined;
+  receiptOf(txId: TxId, entry: Uint8Array, signature: Uint8Array, service?: ServiceSigner): BuiltReceipt;
+  stamped(view: View, writeSet: WriteSet, now: number): Stamped;
+  append(entry: DecodedEntry): {
+    readonly entry: LedgerEntry;
+    readonly secretsChanged: boolean;
+  };
+  apply({ view, seqno, isSignature, bytes }: LedgerEntry, writeSet: WriteSet): boolean;
+  rollback(to: Seqno): boolean;
+  snapshotInput(seqno: Seqno): SnapshotInput;
+  compact(upTo: Seqno): void;
+}
+interface MajorityTime {
+  readonly leastMs: number;
+  readonly mostMs: number;
+}
+interface MapHistory extends Pick<KeyHistory$3, "map" | "show" | "hidesCallers" | "namesCodecs"> {
+  readonly prefix: Uint8Array;
+  readonly isWholeKey?: boolean;
+  showKey(key: Uint8Array): unknown;
+}
+interface Member {
+  readonly id: string;
+  readonly certificate: string;
+  readonly encryptionKey?: string;
+}
+interface MemberOptions {
+  readonly certificate: string;
+  readonly encryptionKey?: string;
+}
+interface Migration {
+  readonly name: string;
+  readonly before?: MapHandle<unknown, unknown>;
+  step(tx: Transaction, context: MigrationContext, after: Uint8Array | undefined): Uint8Array | undefined;
+}
+interface MigrationContext {
+  readonly now: number;
+  readonly random: Random;
+}
+type MilestoneOutput = {
+  readonly type: "ready";
+} | {
+  readonly type: "left";
+} | {
+  readonly type: "retired";
+};
+declare const NODE_DEFAULTS: {
+  electionTimeoutMs: number;
+  heartbeatMs: number;
+  commitTimeoutMs: number;
+  snapshotEvery: number;
+  upgradeAfterMs: number;
+  replaceAfterMs: number;
+};
+declare const NODE_V8_FLAG = "--heap-growing-percent=60";
+type Named<Json, Field> = string extends keyof Json ? never : Field & keyof Json;
+interface NamedWrite {
+  readonly id: string;
+  readonly after: number | undefined;
+  readonly since?: number | undefined;
+}
+interface NewService {
+  readonly type: "new";
+  readonly members?: readonly (string | MemberOptions)[];
+  readonly recoveryThreshold?: number;
+  readonly curve?: Curve;
+}
+declare class NodeCore {
+  constructor(config: CoreConfig, nowMs: number);
+  handle(input: Input$2, nowMs: number): void;
+  handleFrame(from: NodeId, frameType: FrameType, payload: Uint8Array, nowMs: number, stranger?: string): FrameVerdict;
+  pollOutput(): Output$2;
+  pollWantedIssuer(): string | undefined;
+  hasWork(nowMs: number): boolean;
+  isBusy(session: number): boolean;
+  get role(): Role$2;
+  get replication(): Replication;
+  get checkpoints(): Checkpoints | undefined;
+  get pendingAppends(): readonly LedgerEntry[];
+  get unstored(): readonly LedgerEntry[];
+  get isReady(): boolean;
+  get serviceSince(): Seqno;
+  isOnRecord(id: string): boolean;
+  snapshotSender(certificate: Uint8Array | undefined): "node" | "anybody" | undefined;
+  isTrustedNode(certificate: Uint8Array | undefined): boolean;
+  isCommittedEntry(bytes: Uint8Array, at: number): boolean;
+  get isRetired(): boolean;
+  get upgrade(): UpgradeState;
+  get vitals(): Vitals;
+  state(nowMs: number): NodeState;
+}
+declare class NodeError extends Error {
+  readonly name = "NodeError";
+  readonly code: NodeErrorCode;
+  constructor(code: NodeErrorCode, message: string, options?: ErrorOptions);
+}
+type NodeErrorCode = "address-in-use" | "bad-address" | "data-dir-in-use" | "other-app" | "not-embedded" | "not-public" | "data-dir-taken" | "data-dir-empty" | "data-dir-damaged" | "wrong-service" | "bad-certificate" | "bad-members" | "bad-attestation" | "recovery-needed" | "join-refused" | "bad-snapshot" | "snapshot-unavailable" | "snapshot-too-old" | "retired" | "bad-backup" | "recovery-unfinished" | "storage-failed" | "release-too-old" | "application-too-new" | "fault" | "aborted";
+type NodeEvent = {
+  readonly atMs: number;
+} & Happening;
+declare const NodeFile: $sealanewireinternal.shape.Shape<{
+  readonly api: {
+    readonly host: string;
+    readonly port: number;
+  };
+  readonly apiAddress: string;
+  readonly attestation?: "AMD_SEV_SNP_v1" | "Insecure_Virtual";
+  readonly certificate?: string;
+  readonly formerServices?: readonly string[];
+  readonly fromBeginning?: true;
+  readonly introduction?: string;
+  readonly joinUrl?: string;
+  readonly node: {
+    readonly host: string;
+    readonly port: number;
+  };
+  readonly nodeAddress: string;
+  readonly nodeId: string & import("zod").$brand<"NodeId">;
+  readonly nodes: readonly {
+    readonly apiAddress: string;
+    readonly id: string & import("zod").$brand<"NodeId">;
+    readonly nodeAddress: string;
+    readonly retiredCommitted?: true;
+    readonly spare?: true;
+    readonly status: "pending" | "retired" | "trusted";
+  }[];
+  readonly recovering?: true;
+  readonly retired?: true;
+  readonly serviceCertificate: string;
+  readonly version: 1 | 2;
+}>;
+type NodeFile = $sealanewireinternal.shape.TypeOf<typeof NodeFile>;
+interface NodeKeys {
+  readonly id: NodeId;
+  readonly keyPair: KeyPair;
+  readonly encryption: EncryptionKey;
+  readonly attested?: Attested;
+}
+interface NodeOptions extends Voting {
+  readonly dataDir: string;
+  readonly service: NewService | JoinService | ResumeNode | RecoverService | RestoreService;
+  readonly attestation?: AttestationOptions;
+  readonly archives?: readonly (string | ArchiveStore)[];
+  readonly node?: ListenOptions$2;
+  readonly api?: ListenOptions$2;
+  readonly web?: WebOptions;
+  readonly app?: App;
+  readonly electionTimeoutMs?: number;
+  readonly heartbeatMs?: number;
+  readonly commitTimeoutMs?: number;
+  readonly signing?: Partial<SigningLimits>;
+  readonly snapshotEvery?: number;
+  readonly cacheBytes?: number;
+  readonly upgradeAfterMs?: number;
+  readonly replaceAfterMs?: number;
+  readonly development?: boolean;
+  readonly oldClients?: boolean;
+  readonly observer?: (event: NodeEvent) => void;
+  readonly observeTraffic?: boolean;
+  readonly signal?: AbortSignal;
+  readonly public?: boolean;
+  readonly standIns?: StandIns;
+}
+declare class NodePages implements PageStorage {
+  readonly cacheBytes: number;
+  readonly key: PageStorage["key"];
+  readonly randomBytes: PageStorage["randomBytes"];
+  readonly file: PageFile;
+  lost: string | undefined;
+  onLoss: () => void;
+  constructor(dataDir: DataDir, suite: CryptoSuite, nodeKey: PrivateKey, cacheBytes: number, problems: Problems);
+  read(position: number, length: number): Uint8Array;
+  write(position: number, parts: readonly Uint8Array[]): boolean;
+  discardFrom(position: number): void;
+  handleLoss(why: string): void;
+  removeIfDiscarded(): void;
+  sync(): Promise<boolean>;
+  close(): void;
+}
+interface NodePorts extends Pick<Ports, "whereabouts" | "webAddress" | "certificateEnds" | "queues" | "setPeer" | "setCertificate" | "close"> {
+  readonly transport: Pick<TcpTransport, "send">;
+}
+declare class NodeRecord$2 {
+  readonly whereabouts: Whereabouts;
+  readonly apiHost: string;
+  constructor(dataDir: DataDir, whereabouts: Whereabouts);
+  get settled(): Promise<void>;
+  noteJoining(serviceCertificate: string, joinUrl: string, fromBeginning: boolean): Promise<void>;
+  noteTrusted({ service, certificate, nodes, formerServices, introduction }: Keyring, standing?: () => "trusted" | "recovering" | "retired"): Promise<void>;
+}
+type NotJson = ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> | ArrayBufferView | ArrayBuffer | RegExp | symbol;
+interface OpenSession {
+  readonly isBusy: boolean;
+  handleMessage(message: Uint8Array): void;
+  handleBlocked(isBlocked: boolean): void;
+  handleClosed(): void;
+}
+type Optional<S> = S | undefined;
+type Output$2 = StorageOutput | CertificateOutput | ReadOutput | FetchPastOutput | SkipAheadOutput | SnapshotOutput | SnapshotCommittedOutput | BindOutput | TransmitOutput | PeerAddressOutput | InquireOutput | RespondOutput | SessionOutput | FetchKeysOutput | MilestoneOutput | EventOutput | {
+  readonly type: "wait";
+  readonly untilMs: number;
+};
+interface PeerAddressOutput {
+  readonly type: "peer";
+  readonly id: NodeId;
+  readonly address: string | undefined;
+}
+declare class PieceDigests {
+  get size(): number;
+  add(bytes: Uint8Array): void;
+  recording(file: Pick<LedgerFile, "size" | "read">): Pick<LedgerFile, "size" | "read">;
+  fits(index: number, piece: Uint8Array): boolean;
+}
+interface Place {
+  readonly disk: Disk;
+  readonly path: string;
+  checkLately(): Promise<void>;
+}
+interface PlainRequest<Body> {
+  readonly params: Readonly<Record<string, string>>;
+  readonly query: Readonly<Record<string, string>>;
+  readonly body: Body;
+  readonly callerCertificate?: Uint8Array;
+}
+interface PlannedNode {
+  readonly dataDir: string;
+  readonly node: Address;
+  readonly api: Address;
+}
+interface PortHandlers extends ApiHandlers {
+  readonly handleFrame: (frame: Frame) => FrameVerdict$2;
+  readonly handlePeerDown: (peer: NodeId) => void;
+}
+interface PortOptions {
+  readonly node: ListenOptions$2;
+  readonly api: ListenOptions$2;
+  readonly keyring: Keyring | undefined;
+  readonly awaitsShares?: boolean;
+}
+declare class Ports {
+  readonly transport: TcpTransport;
+  readonly whereabouts: Whereabouts;
+  readonly webAddress: string | undefined;
+  readonly certificateEnds: Map<CertificateName, number>;
+  private constructor();
+  static open(setup: Setup$2, at: PortOptions, handlers: PortHandlers): Promise<Ports>;
+  setPeer(id: NodeId, address: string | undefined): void;
+  setCertificate(keyring: Keyring): void;
+  get queues(): readonly QueueState[];
+  close(): Promise<void>;
+}
+declare const PrivateFile: $sealanewireinternal.shape.Shape<{
+  readonly encryptionKey: string;
+  readonly encryptionPublicKey: string;
+  readonly ledgerSecrets?: readonly {
+    readonly from: number & import("zod").$brand<"Seqno">;
+    readonly isLearned?: true;
+    readonly key: string;
+  }[];
+  readonly nodeKey: string;
+  readonly serviceKey?: string;
+  readonly version: 1;
+}>;
+type PrivateFile = $sealanewireinternal.shape.TypeOf<typeof PrivateFile>;
+declare class Problems {
+  constructor(observer?: (event: NodeEvent) => void, clock?: typeof nowMs);
+  failed(what: string, cause: unknown, graceMs?: number): void;
+  missed(what: string, cause: unknown): void;
+  worked(what: string): void;
+  watch<T>(what: string, work: Promise<T>): Promise<T | undefined>;
+}
+interface QueueState {
+  readonly name: string;
+  readonly length: number;
+  readonly limit: number;
+}
+declare class Random {
+  constructor(suite: Pick<CryptoSuite, "randomBytes">);
+  bytes(length: number): Uint8Array;
+  uuid(): string;
+  below(limit: number): number;
+}
+type ReadAnswer<Value> = Answer$2<Value, unknown>;
+interface ReadEndpoint {
+  readonly type: "read";
+  readonly description: Description$2;
+  run(state: Reader, request: RoutedRequest, circumstances: Circumstances): unknown;
+}
+type ReadHandler = (reader: Reader, request: PlainRequest<undefined>) => EndpointReply;
+interface ReadOutput {
+  readonly type: "read";
+  readonly id: number;
+  readonly from: Seqno;
+  readonly through: Seqno;
+  readonly bytesMax: number;
+  readonly source?: ReadSource;
+}
+type ReadRoute = ReadEndpoint & GuardedRoute;
+type ReadSource = {
+  readonly archive: string;
+} | {
+  readonly apiAddress: string;
+};
+interface RecordedNode extends NetworkNode {
+  readonly learns?: true;
+}
+interface RecoverService {
+  readonly type: "recover";
+}
+interface Recovery$2 {
+  readonly id: NodeId;
+  readonly quote: Quote;
+  readonly serviceId: string;
+  readonly ledger: Pick<VerifiedRecovery, "records" | "signatureFrom"> & {
+    readonly summary: RecoveryLedger;
+  };
+  readonly shares: Map<string, Uint8Array>;
+  readonly secrets: Deferred<readonly LedgerSecret[]>;
+}
+interface Release {
+  readonly name: string;
+  readonly formats: number;
+}
+declare class Replay {
+  readonly state: LogState;
+  readonly hardState: HardState$2;
+  readonly startedAt: Seqno | undefined;
+  snapshotSeqno: Seqno | undefined;
+  constructor(keys: ReplayKeys, hardState: HardState$2, snapshot?: StartSnapshot);
+  get restoredState(): RestoredState;
+  get secretsAreStale(): boolean;
+  isIntact(bytes: Uint8Array): boolean;
+  handleEntry(bytes: Uint8Array): void;
+}
+type ReplayKeys = Omit<LogKeys, "ledgerSecrets"> & {
+  readonly ledgerSecrets: readonly KeptSecret[];
+};
+type Replication = Omit<Replica, "handle" | "pollOutput">;
+interface ReplyDetails {
+  readonly status?: number;
+  readonly txId?: TxId | undefined;
+  readonly claimsDigest?: Uint8Array;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+declare class RequestError extends Error {
+  readonly name = "RequestError";
+  readonly code: ErrorCode;
+  readonly txId: TxId | undefined;
+  constructor(code: ErrorCode, message: string, txId?: TxId);
+  get status(): number;
+  get answer(): ErrorAnswer;
+}
+type RequestOf<Path, Nobody, Params, Query, Body> = EndpointRequest<OutputOf<Params, PathParams<Path>>, OutputOf<Query, Texts>, OutputOf<Body, undefined>, Caller | Nobody>;
+type RespondOutput = {
+  readonly type: "respond";
+  readonly id: number;
+} & Answer$3;
+declare class Restart<Snapshot extends StoredSnapshot> {
+  constructor(keys: ReplayKeys, stored: StoredNode<Snapshot>, purpose: "resume" | "recover");
+  get candidates(): readonly Snapshot[];
+  get skipped(): number;
+  handleCheckpoint(checkpoint: Checkpoint$2, bytes: Uint8Array | undefined): CheckpointStart;
+  handleSnapshot({ name }: Snapshot, content: StartSnapshot | LedgerError): boolean;
+  begin(): Replay;
+  finish(): readonly Snapshot[];
+}
+interface RestoreService {
+  readonly type: "restore";
+  readonly backup: Pick<BackupPlace, "files">;
+  readonly plan: RestorePlan;
+  readonly serviceCertificate: string;
+  readonly ledgerSecrets: readonly LedgerSecret[];
+}
+type Result<Reply, Value> = OutputOf<Reply, BodyOf<Value>>;
+interface ResumeNode {
+  readonly type: "resume";
+}
+type Returned<Reply, Value> = Reply extends AnySchema ? InputOf<Reply, never> | DetailedReply<InputOf<Reply, never>> : Value extends PromiseLike<unknown> ? "a handler must return at once, so it cannot be async" : Value;
+interface Right {
+  readonly sender: Sender;
+  readonly ways: readonly Way[];
+  readonly cost: Cost;
+}
+type Role$2 = "primary" | "backup" | "candidate" | "none";
+declare class Room {
+  mayWait: boolean;
+  constructor(path: string, problems?: Problems);
+  watch(handler: RoomHandler): void;
+  end(): void;
+  get state(): DiskState;
+  use<T>(write: () => Promise<T>, passing?: ReadonlySet<string>): Promise<T>;
+}
+type RoomHandler = (state: DiskState, freeBytes: number, lacksDescriptors: boolean) => void;
+type Route = ReadRoute | WriteRoute | HistoryRoute;
+interface RoutePattern {
+  readonly method: string;
+  readonly segments: readonly string[];
+  readonly params: readonly (readonly [
+    index: number,
+    name: string
+  ])[];
+}
+interface RoutedRequest extends Credentials$3 {
+  readonly target: string;
+  readonly params: Readonly<Record<string, string>>;
+  readonly query: Readonly<Record<string, string>>;
+  readonly lists?: Lists | undefined;
+  readonly body: Uint8Array;
+  readonly node?: NodeId | undefined;
+}
+type Rule<Params = unknown> = (state: Reader, request: {
+  readonly caller: Caller;
+  readonly params: Params;
+}) => boolean;
+interface RunningNode {
+  readonly nodeId: NodeId;
+  readonly nodeAddress: string;
+  readonly apiAddress: string;
+  readonly apiUrl: string;
+  readonly webAddress: string | undefined;
+  readonly serviceCertificate: string | undefined;
+  readonly unendorsedHost: string | undefined;
+  readonly quoteWarnings?: readonly string[];
+  readonly ready: Promise<void>;
+  readonly retired: Promise<void>;
+  readonly closed: Promise<void>;
+  state(): NodeState;
+  readonly upgrade: UpgradeState | undefined;
+  readonly vitals: Vitals | undefined;
+  readonly certificateEnds: ReadonlyMap<CertificateName, number>;
+  handOver(): Promise<void>;
+  stop(): Promise<void>;
+}
+declare const SIGNING_DEFAULTS: SigningLimits;
+interface Scheduled {
+  readonly everyMs: number;
+  run(tx: Transaction, given: {
+    readonly now: number;
+    readonly random: Random;
+  }): void;
+}
+type SendableResult<Value> = {
+  readonly "JSON cannot keep a Map, a Set or bytes: return an array, an object or a text"?: [
+    Unsendable<Value>
+  ];
+};
+type Sender = "anybody" | "inspector" | "recorded" | "user" | "member" | "joiner" | "node";
+interface ServiceKeyOptions {
+  readonly curve?: Curve;
+  readonly former?: number;
+}
+interface ServiceKeys {
+  readonly id: string;
+  readonly keyPair: KeyPair;
+  readonly certificate: Uint8Array;
+}
+type SessionInput = {
+  readonly type: "session-opened";
+  readonly session: number;
+  readonly caller: ClientConnection;
+} | {
+  readonly type: "session-message";
+  readonly session: number;
+  readonly message: Uint8Array;
+} | {
+  readonly type: "session-blocked";
+  readonly session: number;
+  readonly isBlocked: boolean;
+} | {
+  readonly type: "session-closed";
+  readonly session: number;
+};
+interface SessionLink {
+  send(message: Uint8Array): void;
+  end(code: number, reason: string): void;
+}
+type SessionOpener = (caller: ClientConnection, link: SessionLink) => OpenSession | undefined;
+type SessionOutput = {
+  readonly type: "session-message";
+  readonly session: number;
+  readonly message: Uint8Array;
+} | {
+  readonly type: "session-end";
+  readonly session: number;
+  readonly code: number;
+  readonly reason: string;
+};
+interface Settings extends Omit<CoreConfig, keyof NodeKeys | keyof Keyring | "nodeAddress" | "apiAddress" | "start" | "pages">, Pick<NodeOptions, "archives" | "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
+  readonly otherUrl: string | undefined;
+  readonly cacheBytes: number;
+  readonly isProtected: boolean;
+  readonly isEmbedded?: boolean;
+  readonly clock?: (() => number) | undefined;
+}
+interface Setup extends Omit<Site, "record" | "signal" | "pages"> {
+  readonly peers?: WithPeers;
+}
+type Setup$2 = Pick<Site, "settings" | "keys" | "problems" | "dataDir">;
+declare class ShareDesk {
+  collect(of: Pick<Recovery$2, "id" | "quote" | "serviceId" | "ledger">, signal: AbortSignal): Promise<readonly LedgerSecret[]>;
+  state(): RecoveryState;
+  ledger(): RecoveryLedger;
+  root(path: string): RecoveryRoot;
+  handleShare(body: Uint8Array): ShareAnswer;
+}
+interface ShareHolding {
+  readonly members: readonly Member[];
+  readonly threshold?: number;
+}
+interface SigningLimits {
+  readonly entriesMax: number;
+  readonly delayMsMax: number;
+  readonly fixed: boolean;
+}
+interface Site {
+  readonly settings: Settings;
+  readonly keys: NodeKeys;
+  readonly dataDir: DataDir;
+  readonly record: NodeRecord$2;
+  readonly problems: Problems;
+  readonly desk: ShareDesk;
+  readonly pages: NodePages | undefined;
+  readonly signal: AbortSignal;
+}
+interface SkipAheadOutput {
+  readonly type: "skip-ahead";
+  readonly apiAddresses: readonly string[];
+  readonly since: Seqno;
+  readonly bytesMax: number;
+}
+declare class SmallFiles {
+  constructor(path: string, disk: Disk, guard: Guard);
+  names(folder?: string): Promise<string[]>;
+  readText(name: string): Promise<string | undefined>;
+  readJson<T>(name: string, schema: $sealanewireinternal.shape.Shape<T>): Promise<T>;
+  writeJson(name: string, value: unknown, mode?: number): Promise<void>;
+  writeText(name: string, text: string, mode?: number): Promise<void>;
+  update(texts: Readonly<Record<string, string>>): Promise<void>;
+  setAside(name: string): Promise<void>;
+}
+interface SnapshotCommittedOutput {
+  readonly type: "snapshot-committed";
+  readonly seqno: Seqno;
+  readonly evidence: Seqno;
+  readonly receipt: Uint8Array;
+}
+type SnapshotFileOutput = Extract<Output$2, {
+  type: "snapshot-piece" | "snapshot-dropped" | "snapshot-committed";
+}>;
+type SnapshotOutput = {
+  readonly type: "snapshot-piece";
+  readonly seqno: Seqno;
+  readonly bytes: Uint8Array;
+} | {
+  readonly type: "snapshot-dropped";
+  readonly seqno: Seqno;
+};
+type SnapshotProblem = LedgerErrorCode | "differs" | "no-receipt";
+declare class SnapshotState {
+  constructor(indexedMaps: readonly IndexedMap[]);
+  constructor(indexedMaps: readonly IndexedMap[], pages: PageFile | undefined);
+  readonly take: TakeState;
+  end(base: LedgerBase): StartSnapshot;
+}
+declare class SnapshotStore {
+  private constructor();
+  static open(path: string, disk: Disk, problems?: Problems): Promise<SnapshotStore>;
+  add(snapshot: KnownSnapshot): void;
+  addWhenAsked(serviceCertificate: string, secrets: readonly LedgerSecret[]): void;
+  newestName(): Promise<SnapshotName | undefined>;
+  size(name: string): Promise<number | undefined>;
+  pieces(name: string, position: number, length: number): AsyncGenerator<Uint8Array, void, undefined>;
+  receive(name: SnapshotName): Promise<GrowingSnapshot>;
+  keep({ name, file, digests }: KnownSnapshot & {
+    readonly file: GrowingSnapshot;
+  }): Promise<void>;
+  remove({ name }: SnapshotName): Promise<void>;
+  handle(output: SnapshotFileOutput): Promise<string | undefined>;
+  close(): Promise<void>;
+  newest(range: {
+    from: number;
+    to: number;
+  }, serviceCertificate: string, secrets?: readonly LedgerSecret[]): Promise<SnapshotName | undefined>;
+}
+interface SnpAttestation {
+  readonly type: "snp";
+  readonly endorsements?: string | undefined;
+  readonly standIn?: {
+    readonly files: TsmFiles;
+    readonly verifyQuote: QuoteVerifier;
+  } | undefined;
+}
+interface SpacingMark {
+  readonly seqno: Seqno;
+  readonly ledgerBytes: number;
+  readonly worthFromBytes: number;
+}
+interface Stamped {
+  readonly writeSet: WriteSet;
+  readonly commitment?: Uint8Array;
+}
+declare class StandIns {
+  add(address: Address, port: number): void;
+  of(address: Address): Address;
+}
+type Start = ({
+  readonly type: "new";
+} & ShareHolding) | {
+  readonly type: "join";
+  readonly nodes: readonly NetworkNode[];
+  readonly view?: View;
+} | {
+  readonly type: "resume";
+  readonly replay: Replay;
+  readonly nodes: readonly NetworkNode[];
+} | {
+  readonly type: "recover";
+  readonly replay: Replay;
+  readonly fromBackup?: true;
+};
+interface StartSnapshot {
+  readonly base: LedgerBase;
+  readonly store: Store;
+  readonly carried?: Carried;
+}
+interface StartedNode extends RunningNode {
+  readonly keys: NodeKeys;
+}
+type Starter = (site: Site) => Promise<Beginning | Untrusted>;
+type StatusOf<Json> = Json extends {
+  readonly status: infer Own;
+} ? {
+  readonly status: Own;
+  readonly txStatus: WriteResult["status"];
+} : "status" extends keyof Json ? {
+  readonly status: Exclude<Json["status"], undefined> | WriteResult["status"];
+  readonly txStatus?: WriteResult["status"];
+} : Pick<WriteResult, "status">;
+type StorageOutput = {
+  readonly type: "append";
+  readonly entries: readonly LedgerEntry[];
+} | {
+  readonly type: "truncate";
+  readonly to: Seqno;
+} | {
+  readonly type: "secrets";
+  readonly secrets: readonly KeptSecret[];
+} | {
+  readonly type: "persist";
+  readonly token: number;
+  readonly hardState?: HardState$2;
+} | {
+  readonly type: "commit";
+  readonly seqno: Seqno;
+  readonly reconfigures: boolean;
+};
+interface StoredNode<Snapshot extends StoredSnapshot> {
+  readonly hardState: HardState$2 | undefined;
+  readonly firstSeqno: number;
+  readonly lastSeqno: number;
+  readonly snapshots: readonly Snapshot[];
+}
+interface StoredSnapshot {
+  readonly name: string;
+  readonly seqno: number;
+}
+declare const THIS_RELEASE: Release;
+interface TestUser {
+  readonly apiKey: string;
+  readonly roles: readonly string[];
+}
+type Texts = Readonly<Record<string, string | undefined>>;
+interface Timing {
+  readonly electionTimeoutMs: number;
+  readonly patienceMs?: number;
+  readonly heartbeatMs: number;
+  readonly commitTimeoutMs: number;
+}
+interface TlsIdentity {
+  readonly certificate: string;
+  readonly privateKey: string;
+}
+interface TransmitOutput {
+  readonly type: "transmit";
+  readonly to: NodeId;
+  readonly frameType: FrameType;
+  readonly parts: readonly Uint8Array[];
+}
+type Types<Path, Params, Query, Body, Answer> = {
+  readonly params: InputOf<Params, PathParams<Path>>;
+  readonly query: InputOf<Query, Texts>;
+  readonly body: InputOf<Body, undefined>;
+  readonly reply: Answer;
+};
+interface Unread {
+  readonly snapshot: SnapshotName | undefined;
+  readonly last: Leaf;
+  readonly hasState: boolean;
+}
+type Unsendable<Value, Depth extends readonly unknown[] = [
+]> = 0 extends 1 & Value ? never : Value extends {
+  toJSON(): unknown;
+} ? never : Value extends NotJson ? any : Depth["length"] extends 4 ? never : Value extends readonly (infer Item)[] ? Unsendable<Item, [
+  ...Depth,
+  0
+]> : Value extends object ? Unsendable<Value[keyof Value], [
+  ...Depth,
+  0
+]> : never;
+interface Untrusted {
+  readonly serviceCertificate: string;
+  readonly trusted: Promise<Beginning>;
+}
+interface VirtualAttestation {
+  readonly type: "virtual";
+  readonly appFile?: string | undefined;
+}
+interface Vitals {
+  readonly queues: readonly QueueState[];
+  readonly behind: ReadonlyMap<NodeId, number>;
+  readonly primaryCommit?: number;
+  readonly clockAheadMs: number | undefined;
+  readonly ledgerAheadMs?: number;
+  readonly past?: PastState;
+  readonly cache?: CacheState;
+  readonly hasScrubFailed?: boolean;
+}
+interface Voting {
+  readonly preVote?: boolean;
+  readonly leaderStickiness?: boolean;
+  readonly readLease?: {
+    readonly clockDriftMax: number;
+  };
+}
+type Way = "client" | "web" | "forwarded";
+interface WebOptions {
+  readonly host: string;
+  readonly port: number;
+  readonly certificateFile: string;
+  readonly keyFile: string;
+  readonly origins: readonly string[];
+  readonly idleMs?: number | undefined;
+  readonly tlsMin?: "1.2" | "1.3" | undefined;
+}
+interface Whereabouts extends Pick<NodeFile, "nodeAddress" | "apiAddress" | "node" | "api"> {
+  readonly nodeId: NodeId;
+}
+type WithCommit<Json> = Json extends readonly unknown[] | string | number | boolean | bigint ? {
+  readonly result: Json;
+} & WriteResult : [
+  Named<Json, "status" | "txId">
+] extends [
+  never
+] ? Json & WriteResult : Omit<Json, "status" | "txId"> & Pick<WriteResult, "txId"> & StatusOf<Json> & Displaced<Json>;
+type WithPeers = typeof withPeers;
+type WithoutFields<Value> = Value extends string | number | boolean | bigint ? Flat<WithCommit<Value>> : WriteResult;
+type WriteAnswer<Value> = Answer$2<Value, WithoutFields<Exclude<Value, object>>>;
+interface WriteEndpoint<Body> {
+  readonly body?: $zod.z.ZodType<Body>;
+  handler(tx: Transaction, request: PlainRequest<Body>): EndpointReply;
+}
+interface WriteEndpoint$2 {
+  readonly type: "write";
+  readonly description: Description$2;
+  run(tx: Transaction, request: RoutedRequest, circumstances: Circumstances): unknown;
+}
+declare class WriteIds {
+  constructor(suite: Pick<CryptoSuite, "sha256" | "hmacSha256">, secret: Uint8Array, from: Seqno, saved?: Uint8Array);
+  save(upTo: Seqno): Uint8Array;
+  find({ id, after }: NamedWrite, sender: string | undefined | (() => string | undefined)): Seqno | "refused" | "unknown" | undefined;
+  needsOtherSeqno({ id, since }: NamedWrite): boolean;
+  knowsAllAfter(at: number): boolean;
+  handleAppend(writeSet: WriteSet, at: Seqno): void;
+  handleRollback(to: Seqno): void;
+}
+interface WriteResult {
+  readonly txId: string;
+  readonly status: "committed" | "pending";
+}
+type WriteRoute = WriteEndpoint$2 & GuardedRoute;
+declare function announceAddresses(host: Host, own: NodeAddresses, otherUrl?: string): Promise<void>;
+declare function any<Params>(...rules: readonly Rule<Params>[]): Rule<Params>;
+declare function apiKey(): Authenticator;
+declare const app: App<{
+  "GET /records": {
+    readonly params: {};
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      records: {
+        readonly key: string;
+        readonly txId: string;
+        readonly value: unknown;
+      }[];
+      next: string | null;
+    };
+  };
+  "GET /changes": {
+    readonly params: {};
+    readonly query: HistoryRange & Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: MapChanges<string, unknown>;
+  };
+  "GET /records/:key": {
+    readonly params: {
+      readonly key: string;
+    };
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      key: string;
+      value: unknown;
+      txId: string;
+    };
+  };
+  "GET /records/:key/history": {
+    readonly params: {
+      readonly key: string;
+    };
+    readonly query: HistoryRange;
+    readonly body: undefined;
+    readonly reply: KeyChanges<unknown>;
+    readonly at: KeyChangeAt<unknown>;
+  };
+  "PUT /records/:key": {
+    readonly params: {
+      readonly key: string;
+    };
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: Record<"value", unknown>;
+    readonly reply: {
+      readonly txId: string;
+      readonly status: "committed" | "pending";
+      created: boolean;
+      unchanged: boolean;
+    } | {
+      readonly txId: string;
+      readonly status: "committed" | "pending";
+      created: boolean;
+    };
+  };
+  "DELETE /records/:key": {
+    readonly params: {
+      readonly key: string;
+    };
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      readonly txId: string;
+      readonly status: "committed" | "pending";
+      removed: boolean;
+    };
+  };
+  "POST /records": {
+    readonly params: {};
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: Record<"records", readonly unknown[]>;
+    readonly reply: {
+      readonly txId: string;
+      readonly status: "committed" | "pending";
+      results: ({
+        readonly result: "absent";
+      } | {
+        readonly result: "conflict";
+      } | {
+        readonly result: "unchanged";
+        readonly txId: string;
+      } | {
+        readonly result: "written";
+      })[];
+    };
+  };
+  "POST /events": unknown;
+  "GET /events": unknown;
+}>;
+declare function askAgain(site: Joiner, options: AskAgainOptions): Promise<string | undefined>;
+declare const authenticated: Rule;
+declare function backedUpSeqno(path: string, disk?: LocalDisk): Promise<number | undefined>;
+declare function backupSource(path: string, onLeftOut?: (first: number, last: number) => void): BackupSource;
+declare function becomeTrusted(site: Site, target: JoinTarget): Promise<Beginning>;
+declare const callerOfEntry: MapHandle<number, string, unknown>;
+declare function changes<Path, K, V, Nobody = never, Params extends Optional<AnySchema> = undefined>(definition: Pick<Asked$2<Path, Nobody, Params, undefined, undefined>, "allow" | "params"> & {
+  readonly map: MapHandle<K, V>;
+  prefix(request: RequestOf<Path, Nobody, Params, undefined, undefined>): K;
+  readonly isWholeKey?: true;
+}): Endpoint<Path, {
+  readonly params: InputOf<Params, PathParams<Path>>;
+  readonly query: HistoryRange & Texts;
+  readonly body: undefined;
+  readonly reply: MapChanges<Serialized<K>, Serialized<V>>;
+}>;
+declare function checkMembers(members: readonly (string | MemberOptions)[], recoveryThreshold?: number): void;
+declare function clientCertificate(): Authenticator;
+declare function defaultTimeouts(heartbeatMs: number, hasLease?: boolean): {
+  electionTimeoutMs: number;
+  patienceMs: number;
+};
+declare function defineApp<Endpoints extends Readonly<Record<string, unknown>>, Bodies extends Readonly<Record<string, unknown>> = Endpoints>(definition: AppDefinition<Endpoints, Bodies>): App<Endpoints>;
+declare function detailed<Body>(body: Body, details: ReplyDetails): DetailedReply<Body>;
+declare function diskMeter(path: string): () => Promise<DiskSpace>;
+declare function endorseNode(suite: CryptoSuite, service: ServiceKeys, node: {
+  readonly id: NodeId;
+  readonly publicKey: PublicKey;
+  readonly hosts: readonly string[];
+}, _nowMs?: number): Uint8Array;
+declare const everyone: Everyone;
+declare function expireAt<K>(tx: Transaction, { name, key: codec }: Pick<MapHandle<K, unknown>, "name" | "key">, key: K, at: number | undefined): void;
+declare function fetchAhead(site: Site, host: LateHost, snapshots: SnapshotStore, { apiAddresses, since, bytesMax }: SkipAheadOutput): Promise<FetchedSnapshot | undefined>;
+declare function foundNodes(founding: Founding): Promise<{
+  readonly serviceCertificate: string;
+  readonly nodeIds: readonly string[];
+}>;
+declare function freePorts(count: number): Promise<number[]>;
+declare function history<Path, K, V, Nobody = never, Params extends Optional<AnySchema> = undefined>(definition: Pick<Asked$2<Path, Nobody, Params, undefined, undefined>, "allow" | "params"> & {
+  readonly map: MapHandle<K, V>;
+  key(request: RequestOf<Path, Nobody, Params, undefined, undefined>): K;
+}): Endpoint<Path, {
+  readonly params: InputOf<Params, PathParams<Path>>;
+  readonly query: HistoryRange;
+  readonly body: undefined;
+  readonly reply: KeyChanges<Serialized<V>>;
+  readonly at: KeyChangeAt<Serialized<V>>;
+}>;
+declare function holdDirectory(path: string): Promise<HeldDirectory>;
+declare function holdsNode(path: string, attestation?: AttestationOptions): Promise<boolean>;
+declare function isHostPath(path: string, dataDir: string): Promise<boolean>;
+declare function isOwnApp(app: Partial<App> | undefined): boolean;
+declare function jwt(options: JwtOptions | JwtChoices): Authenticator;
+declare function keyHistory<K, V>(map: MapHandle<K, V>, key: K): KeyHistory;
+declare function lastBackup(path: string, disk?: LocalDisk): Promise<Date | undefined>;
+declare function listUsers(state: Reader, after?: string): UsersPage;
+declare function makeDirectory(path: string): Promise<void>;
+declare function migration(name: string, run: (tx: Transaction, context: MigrationContext) => void): Migration;
+declare function migration<K, V>(name: string, entries: EntryMigration<K, V>): Migration;
+declare function newServiceKeys(suite: CryptoSuite, options?: ServiceKeyOptions): ServiceKeys;
+declare function newServiceKeys(suite: CryptoSuite, nowMs: number, options?: ServiceKeyOptions): ServiceKeys;
+declare function nodeIdOf$2(suite: CryptoSuite, publicKey: PublicKey): NodeId;
+declare function noteBackup(path: string, lastSeqno?: number, onFailed?: (error: unknown) => void): Promise<void>;
+declare function nowMs(): number;
+declare function putUser(tx: Transaction, id: string, given: User): void;
+declare function read<Path, Nobody = never, Params extends Optional<AnySchema> = undefined, Query extends Optional<AnySchema> = undefined, Reply extends Optional<AnySchema> = undefined, Value = unknown>(definition: Asked$2<Path, Nobody, Params, Query, Reply> & {
+  handler(state: Reader, request: RequestOf<Path, Nobody, Params, Query, undefined>): Returned<Reply, Value> | undefined;
+}): Endpoint<Path, Types<Path, Params, Query, undefined, ReadAnswer<Result<Reply, Exclude<Value, undefined>>>>> & SendableResult<Result<Reply, Value>>;
+declare function readBesideHost(path: string, dataDir: string): Promise<Uint8Array>;
+declare function readFolder(path: string): Promise<{
+  nodeId: string & import("zod").$brand<"NodeId">;
+  apiAddress: string;
+  serviceCertificate: string;
+  embeddedApp: string | undefined;
+} | undefined>;
+declare function readMember(suite: CryptoSuite, pem: string): Member & {
+  readonly publicKey: PublicKey;
+};
+declare const recordsApp: typeof app;
+declare function removeUser(tx: Transaction, id: string): void;
+declare function resumeAhead(site: Site, host: LateHost, snapshots: SnapshotStore, fetched: FetchedSnapshot): Promise<Beginning>;
+declare function role(...names: readonly string[]): (_state: unknown, { caller }: {
+  readonly caller: Caller;
+}) => boolean;
+declare const scheduledRuns: MapHandle<string, {
+  readonly dueMs: number;
+  readonly failure?: string;
+}, unknown>;
+declare function serviceKeys(suite: CryptoSuite, keyPair: KeyPair, certificate: Uint8Array): ServiceKeys;
+declare function startCluster(options?: ClusterOptions): Promise<Cluster>;
+declare function startEmbeddedNode(options: EmbeddedOptions): Promise<EmbeddedNode>;
+declare function startNode(options: NodeOptions): Promise<StartedNode>;
+declare function userWith(state: Reader, id: string): User | undefined;
+declare function userWithKey({ sha256 }: Pick<CryptoSuite, "sha256">, { apiKey, roles }: TestUser): User;
+declare function validity(nowMs: number, days: number): {
+  notBefore: Date;
+  notAfter: Date;
+};
+declare function watchForFirstRelease(host: {
+  readonly core: NodeCore;
+  readonly state: NodeState;
+  readonly asker: Asker;
+}, observer?: (event: NodeEvent) => void): Promise<void>;
+declare const withPeers: {
+  announceAddresses: typeof announceAddresses;
+  askAgain: typeof askAgain;
+  becomeTrusted: typeof becomeTrusted;
+  fetchAhead: typeof fetchAhead;
+  resumeAhead: typeof resumeAhead;
+  watchForFirstRelease: typeof watchForFirstRelease;
+};
+declare function withShortPath<T>(directory: string, use: (path: string) => Promise<T>): Promise<T>;
+declare function write<Path, Nobody = never, Params extends Optional<AnySchema> = undefined, Query extends Optional<AnySchema> = undefined, Body extends Optional<AnySchema> = undefined, Reply extends Optional<AnySchema> = undefined, Value = unknown>(definition: Asked$2<Path, Nobody, Params, Query, Reply> & {
+  readonly body?: Body;
+  readonly numbers?: "exact";
+  handler(tx: Transaction, request: RequestOf<Path, Nobody, Params, Query, Body>): Returned<Reply, Value>;
+}): Endpoint<Path, Types<Path, Params, Query, Body, WriteAnswer<Result<Reply, Value>>>> & SendableResult<Result<Reply, Value>>;
+
+// packages/operate
+interface AuthorityOptions {
+  readonly url: string;
+  readonly policy?: string | undefined;
+  readonly clientCertificate?: TlsInput | undefined;
+}
+interface BackUpNodeOptions {
+  readonly dataDir: string;
+  readonly to: StoreLocation;
+  readonly serviceCertificate?: CertificateSource | undefined;
+  readonly snapshotsKept?: number | undefined;
+  readonly dryRun?: boolean | undefined;
+  readonly signal?: AbortSignal;
+}
+type CertificateSource = string | (() => Promise<string>);
+interface CheckConsortiumOptions {
+  readonly client: {
+    call(endpoint: string): Promise<unknown>;
+  };
+  readonly members: readonly ExpectedMember[];
+  readonly recoveryThreshold?: number | undefined;
+  readonly founded?: string | undefined;
+  readonly since?: TxId | undefined;
+}
+interface CheckLedgerOptions {
+  readonly ledger: string;
+  readonly serviceCertificate?: string | undefined;
+  readonly secrets?: LedgerSecrets | undefined;
+  readonly receipts?: readonly (Uint8Array | string)[];
+  readonly verifyQuote?: QuoteVerifier | undefined;
+  readonly signal?: AbortSignal;
+}
+interface CheckedConsortium extends MemberKeys {
+  readonly ok: boolean;
+  readonly differences: readonly ConsortiumDifference[];
+}
+type CheckedLedger = LedgerRefused | (Omit<LedgerVerified, "ok"> & {
+  readonly ok: boolean;
+  readonly findings: readonly ReceiptFinding[];
+  readonly quotes?: QuoteFindings;
+  readonly statements?: StatementFindings;
+  readonly timeAheadMs?: number;
+  readonly missing?: {
+    readonly from: number;
+    readonly isGap: boolean;
+    readonly folders: readonly string[];
+  };
+  readonly lostEnd?: {
+    readonly first: number;
+    readonly last: number;
+  };
+});
+interface ConfirmWithLedgerOptions {
+  readonly ledger: string;
+  readonly serviceCertificate: string;
+  readonly secrets?: LedgerSecrets | undefined;
+  readonly signal?: AbortSignal;
+}
+interface ConsortiumDifference {
+  readonly code: ConsortiumDifferenceCode;
+  readonly memberId?: string;
+  readonly message: string;
+}
+type ConsortiumDifferenceCode = "missing-member" | "unexpected-member" | "other-encryption-key" | "shared-encryption-key" | "other-threshold" | "changed" | "key-made-elsewhere";
+interface ExpectedMember {
+  readonly key: string;
+  readonly encryptionKey?: string | undefined;
+}
+interface LedgerEnd {
+  readonly txId: string;
+  readonly time: Date;
+  readonly undecided: number;
+}
+interface LedgerExportOptions extends LedgerOptions$2 {
+  readonly since: Date;
+  readonly until?: Date | undefined;
+  readonly prefix?: string | Uint8Array | undefined;
+}
+interface LedgerExportPage {
+  readonly page: string;
+  readonly changes: readonly ProvenChange[];
+  readonly time: number | undefined;
+  readonly facts: ExportFacts | undefined;
+  readonly end: LedgerEnd;
+}
+interface LedgerFiles {
+  readonly ledger: LedgerSource;
+  readonly snapshots?: LedgerSource;
+  readonly directories: {
+    readonly ledger?: string;
+    readonly snapshots?: string | undefined;
+  };
+}
+interface LedgerHistory {
+  readonly changes: KeyHistoryPage["changes"];
+  readonly last: string;
+  readonly time: Date | undefined;
+  readonly undecided: number;
+  readonly hasMap: boolean;
+}
+interface LedgerHistoryOptions {
+  readonly ledger: string;
+  readonly secrets: LedgerSecrets;
+  readonly serviceCertificate: string;
+  readonly map?: string | undefined;
+  readonly key: string | Uint8Array;
+  readonly from?: number | undefined;
+  readonly to?: number | undefined;
+  readonly after?: string | undefined;
+  readonly newestFirst?: boolean | undefined;
+  readonly limit?: number | undefined;
+  readonly isCommitted?: boolean | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+interface LedgerOptions$2 {
+  readonly ledger: string;
+  readonly secrets: LedgerSecrets;
+  readonly serviceCertificate: string;
+  readonly map?: string | undefined;
+  readonly isCommitted?: boolean | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+interface LedgerProof {
+  readonly proof: string;
+  readonly facts: ProofFacts;
+  readonly end: LedgerEnd;
+}
+interface LedgerProofOptions extends LedgerOptions$2 {
+  readonly key: string | Uint8Array;
+  readonly at?: Date | string | undefined;
+}
+interface NodeBackedUp extends BackedUp {
+  readonly ok: boolean;
+  readonly problems: readonly string[];
+  readonly leftOut: {
+    readonly first: number;
+    readonly last: number;
+  } | undefined;
+  readonly lacksState?: true;
+}
+declare class OperateError extends Error {
+  readonly name = "OperateError";
+  readonly code: OperateErrorCode;
+  readonly option: string | undefined;
+  constructor(code: OperateErrorCode, message: string, options?: ErrorOptions & {
+    readonly option?: string;
+  });
+}
+type OperateErrorCode = "bad-option" | "unsafe-location" | "s3-not-installed" | "store-failed" | "no-ledger" | "bad-certificate" | "bad-log" | "bad-state" | "in-use" | "old-release" | "cannot-listen";
+interface Publisher {
+  readonly key: string;
+  publish(options?: {
+    policy?: WitnessPolicy | string;
+    timestamp?: readonly (string | AuthorityOptions)[];
+    signal?: AbortSignal;
+  }): Promise<Round | undefined>;
+  close(): Promise<void>;
+}
+interface PublisherOptions extends PublisherOptionsWith<StoreLocation> {
+}
+interface PublisherOptionsWith<Location> {
+  readonly ledger: Location;
+  readonly to: Location;
+  readonly stateDir: string;
+  readonly origin?: string | undefined;
+  readonly formerLog?: Location | undefined;
+  readonly serviceCertificate?: CertificateSource | undefined;
+}
+interface QuoteFindings {
+  readonly format: QuoteFormat;
+  readonly checked: number;
+  readonly undated: number;
+  readonly archived: number;
+  readonly weaknesses: readonly string[];
+}
+interface RestoreRequest extends Pick<RestoreService, "serviceCertificate"> {
+  readonly ledgerSecrets: RestoreService["ledgerSecrets"] | string;
+  readonly from: StoreLocation;
+  readonly upTo?: TxId | string | undefined;
+}
+interface Round {
+  readonly size: number;
+  readonly root: Uint8Array;
+  readonly answers: ReadonlyMap<string, WitnessAnswer>;
+  readonly hasQuorum: boolean;
+  readonly isPublished: boolean;
+  readonly timestamps?: readonly TimestampAnswer[];
+  readonly warnings?: readonly string[];
+}
+interface RunningWitness {
+  readonly key: string;
+  readonly url: string;
+  readonly policyLine: string;
+  stop(): Promise<void>;
+}
+type StoreLocation = string | FileStore;
+type TimestampAnswer = {
+  readonly host: string;
+} & ({
+  readonly type: "stamped";
+  readonly timeMs: number;
+} | {
+  readonly type: "unchanged";
+} | {
+  readonly type: "failed";
+  readonly reason: string;
+});
+type WitnessAnswer = {
+  readonly type: "cosigned";
+  readonly cosignature: Cosignature;
+} | {
+  readonly type: "refused" | "unreachable";
+  readonly reason: string;
+};
+interface WitnessOptions {
+  readonly stateDir: string;
+  readonly name?: string | undefined;
+  readonly logs: readonly string[];
+  readonly listen?: {
+    readonly host: string;
+    readonly port: number;
+  };
+  readonly onAlarm?: (text: string) => void;
+  readonly onError?: (error: unknown) => void;
+  readonly signal?: AbortSignal;
+}
+declare function backUpNode(options: BackUpNodeOptions): Promise<NodeBackedUp>;
+declare function checkConsortium(options: CheckConsortiumOptions): Promise<CheckedConsortium>;
+declare function checkLedger(options: CheckLedgerOptions): Promise<CheckedLedger>;
+declare function confirmWithLedger(proof: Uint8Array | string, options: ConfirmWithLedgerOptions): Promise<ProofOptions>;
+declare function exportFromLedger(options: LedgerExportOptions): AsyncGenerator<LedgerExportPage, void>;
+declare function historyFromLedger(options: LedgerHistoryOptions): Promise<LedgerHistory>;
+declare function memberKeysOf(client: CheckConsortiumOptions["client"]): Promise<MemberKeys | undefined>;
+declare function openLedgerFiles(given: string): Promise<LedgerFiles>;
+declare function openLogSource(location: StoreLocation): Promise<LogSource>;
+declare function openPublisher(options: PublisherOptions): Promise<Publisher>;
+declare function openStore(location: StoreLocation): Promise<FileStore>;
+declare function prepareRestore(request: RestoreRequest): Promise<RestoreService>;
+declare function proveFromLedger(options: LedgerProofOptions): Promise<LedgerProof>;
+declare function startWitness(options: WitnessOptions): Promise<RunningWitness>;
+declare function storedValue(value: Uint8Array, form?: CodecForm): {
+  readonly value: unknown;
+  readonly stored?: true;
+};
+
+// packages/receipt
+interface AuditFileOptions {
+  readonly version?: 1 | 2;
+  readonly title?: string | undefined;
+  readonly issuer?: string | undefined;
+}
+interface AuditFileStart {
+  readonly serviceCertificate: string;
+  readonly hasOwnViewer: boolean;
+}
+interface Proof {
+  readonly receipt: Uint8Array | string;
+  readonly service?: string | Uint8Array | undefined;
+  readonly record?: Uint8Array | undefined;
+}
+declare class ReceiptElement extends HTMLElement {
+  static readonly observedAttributes: string[];
+  attributeChangedCallback(name: string, _: unknown, value: string | null): void;
+  show(find: () => Proof | Promise<Proof>): Promise<Verdict>;
+}
+type Tone = "good" | "asserted" | "open" | "bad";
+interface Verdict {
+  readonly holds: boolean;
+  readonly title: string;
+  readonly tone: Tone;
+  readonly level?: Level;
+  readonly parts: readonly {
+    readonly holds: boolean;
+    readonly isLimit?: boolean;
+    readonly text: string;
+  }[];
+  readonly facts?: ReceiptFacts;
+  readonly proof?: ProofFacts;
+  readonly fields?: Description["fields"];
+  readonly isWhole?: boolean;
+  readonly claims?: string;
+}
+declare function auditFileStart(serviceCertificate: string, options?: AuditFileOptions): string;
+declare function isOwnViewer(viewer: string): boolean;
+declare function linkTo({ receipt, service, record }: Proof & {
+  readonly service: Uint8Array;
+}, form?: "text" | "digits"): string;
+declare function openLink(link: string): Proof;
+declare function readAuditFile(chunks: AsyncIterable<Uint8Array>, onStart?: (start: AuditFileStart) => void): AsyncGenerator<string, void>;
+
+// packages/sim
+interface Answer {
+  readonly status: number;
+  readonly body: Uint8Array;
+  readonly location?: string;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+type Before = Pick<Replica<StoredEntry$2>, "role" | "view" | "primary" | "lastSeqno" | "commitSeqno" | "configurations" | "retirementPhase" | "peers">;
+interface BrokenLink extends Lasting {
+  readonly kind: "broken-link";
+  readonly a: number;
+  readonly b: number;
+  readonly how: "silent" | "resetting" | "refusing";
+  readonly isOneWay: boolean;
+  readonly everyMs: number;
+}
+interface Call {
+  readonly method: string;
+  readonly path: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: unknown;
+}
+interface Chunk$2 {
+  readonly first: number;
+  readonly last: number;
+  readonly entries: readonly Uint8Array[];
+  readonly isCommitted: boolean;
+}
+interface ClientPolicy {
+  readonly thinkMs?: readonly [
+    min: number,
+    max: number
+  ];
+  readonly requestTimeoutMs?: number;
+  readonly operationTimeoutMs?: number;
+  readonly inDoubt?: "give-up" | "repeat" | "repeat-by-id";
+}
+type ClockFault = ({
+  readonly kind: "clock-jump";
+  readonly byMs: number;
+} & OfNode) | ({
+  readonly kind: "clock-drift";
+  readonly rate: number;
+} & OfNode & Lasting) | ({
+  readonly kind: "clock-stall";
+} & OfNode & Lasting) | ({
+  readonly kind: "wrong-time";
+  readonly byMs: number;
+} & OfNode & Lasting) | ({
+  readonly kind: "wrong-time-at-start";
+  readonly byMs: number;
+} & OfNode & Lasting);
+declare class Cluster$2 {
+  readonly random: SeededRandom;
+  readonly trace: RunTrace;
+  readonly network: InMemoryNetwork;
+  constructor(options: ClusterOptions$2);
+  get nowMs(): number;
+  get electionTimeoutMs(): number;
+  get nodes(): readonly SimulatedNode[];
+  get places(): readonly SimulatedNode[];
+  get reached(): ReadonlyMap<FaultKind, number>;
+  get changing(): number;
+  inject(fault: Fault): void;
+  schedule(plan: readonly TimedFault[]): void;
+  healAll(): void;
+  upgradeAll(): void;
+  install(program: Program): void;
+  skip(durationMs: number): void;
+  get isUpgraded(): boolean;
+  at(atMs: number, action: () => void): void;
+  found(): SimulatedNode;
+  join(via: SimulatedNode, ballot?: Trust$2): SimulatedNode;
+  remove(node: SimulatedNode, via: SimulatedNode): void;
+  rotate(via: SimulatedNode, what?: Rotation): void;
+  replaceMember(via: SimulatedNode): void;
+  recover(node: SimulatedNode): void;
+  restore(backup: BackupPlace, serviceCertificate: string, to?: TxId): Promise<SimulatedNode>;
+  rotateSecret(via: SimulatedNode): void;
+  rotationOf(network: NetworkState, what: Rotation): SimulatedRequest;
+  rotationOf(current: Seqno): SimulatedRequest;
+  addUser(via: SimulatedNode, userId: string, user: TestUser): void;
+  ballot(action: GovernanceAction): SimulatedRequest;
+  ballotFor(nodeId: NodeId, type: Trust$2 | "remove-node"): SimulatedRequest;
+  transferBallot(nodeId: NodeId, view: number): SimulatedRequest;
+  run(durationMs: number): void;
+  until(holds: () => boolean, withinMs?: number): void;
+  ask(node: SimulatedNode, request: SimulatedRequest): Answer | undefined;
+  get primary(): SimulatedNode | undefined;
+}
+declare class ClusterChecks implements NodeObserver {
+  readonly invariants: Invariants;
+  constructor(invariant?: StateInvariant);
+  through(app: App): App;
+  lifeOf(node: NodeId): number;
+  committedOf(node: NodeId): Reader | undefined;
+  handleAcknowledged(node: NodeId, txId: TxId): void;
+  handleStart(node: ObservedHost, core: NodeCore, nowMs: number): void;
+  handleOutput(node: ObservedHost, output: Output$2): void;
+  handleTurn(node: ObservedHost): void;
+  handleEnd(node: ObservedHost): void;
+}
+interface ClusterOptions$2 {
+  readonly seed: number;
+  readonly suite?: CryptoSuite;
+  readonly shares?: boolean;
+  readonly wholePast?: boolean;
+  readonly app?: App;
+  readonly snapshotEvery?: number;
+  readonly cacheBytes?: number;
+  readonly electionTimeoutMs?: number;
+  readonly heartbeatMs?: number;
+  readonly commitTimeoutMs?: number;
+  readonly voting?: Voting;
+  readonly settingsOf?: (number: number) => NodeSettings;
+  readonly before?: Program;
+  readonly upgradeAfterMs?: number;
+  readonly replaceAfterMs?: number;
+  readonly attested?: boolean;
+  readonly curve?: "P-256" | "P-384";
+  readonly hasEvents?: boolean;
+  readonly costs?: WorkCosts;
+  readonly observer?: NodeObserver;
+  readonly network?: Partial<NetworkFaults>;
+}
+interface Command {
+  readonly line: number;
+  readonly name: string;
+  readonly fields: readonly string[];
+}
+interface CommandHost {
+  readText(path: string): string;
+  writeText(path: string, text: string): void;
+  print(line: string): void;
+  printError(line: string): void;
+}
+type CrashPoint = {
+  readonly at: "write" | "sync";
+  readonly how: PowerLoss;
+} | {
+  readonly at: "vote";
+  readonly self: NodeId;
+  readonly how: PowerLoss;
+};
+type DiskFault$2 = ({
+  readonly kind: "lost-suffix" | "torn-write" | "reordered-writes";
+  readonly withinMs: number;
+} & OfNode & Lasting) | ({
+  readonly kind: "bit-rot";
+  readonly at: number;
+} & OfNode & Lasting) | ({
+  readonly kind: "truncation";
+  readonly bytes: number;
+} & OfNode & Lasting) | ({
+  readonly kind: "snapshot-damage" | "snapshot-lost";
+} & OfNode & Lasting) | ({
+  readonly kind: "archive";
+} & OfNode) | ({
+  readonly kind: "read-error";
+} & OfNode & Lasting) | ({
+  readonly kind: "sync-error" | "disk-full";
+} & OfNode & Lasting) | ({
+  readonly kind: "slow-disk";
+  readonly minMs: number;
+  readonly maxMs: number;
+} & OfNode & Lasting) | ({
+  readonly kind: "wiped";
+} & OfNode & Lasting);
+type DiskOutput = Extract<Output$2, {
+  type: "append" | "truncate" | "secrets" | "persist" | "commit" | "bind";
+}>;
+declare const EXIT_FAILED = 1;
+declare const EXIT_OK = 0;
+declare const EXIT_USAGE = 2;
+declare const FAULT_KINDS: readonly FaultKind[];
+interface FailureSearch<Input, Output, State = unknown> extends Omit<SimulationOptions<Input, Output>, "seed" | "subject">, Subject$2<Input, Output> {
+  readonly model?: Model<State, Input, Output>;
+  readonly seeds?: number;
+  readonly firstSeed?: number;
+  readonly shrinkRunsMax?: number;
+}
+type Fault = NetworkFault | WireFault | TheftFault | ProcessFault | DiskFault$2 | PowerCut | ClockFault | MembershipFault;
+type FaultKind = Fault["kind"];
+type Filled = "plan" | "nodes" | "clients" | "durationMs";
+type FlushResult = {
+  readonly type: "idle";
+} | {
+  readonly type: "durable";
+  readonly token: number | undefined;
+  readonly boundTo: number | undefined;
+} | {
+  readonly type: "failed";
+} | {
+  readonly type: "power-lost";
+  readonly how: PowerLoss;
+};
+interface FoundFailure {
+  readonly seed: number;
+  readonly report: Report$3;
+  readonly saved: string;
+  readonly message: string;
+}
+declare class History$2<Input, Output> {
+  get operations(): readonly Operation<Input, Output>[];
+  invoke(client: number, input: Input, nowMs: number): number;
+  complete(id: number, outcome: Outcome<Output>, nowMs: number): void;
+}
+interface HostWorld {
+  readonly hasEvents?: boolean | undefined;
+  readonly network: InMemoryNetwork;
+  readonly trace: RunTrace;
+  readonly observer?: NodeObserver | undefined;
+  readonly costs?: WorkCosts | undefined;
+  networkAt(apiAddress: string): NetworkAnswer | undefined;
+  timesOfOthers?(self: NodeId): readonly (number | undefined)[];
+}
+declare class InvariantError extends Error {
+  readonly name = "InvariantError";
+  readonly invariant: string;
+  constructor(invariant: string, detail: string);
+}
+declare class Invariants {
+  constructor(start?: "service" | "fiat");
+  get committed(): readonly StoredEntry$2[];
+  get checks(): number;
+  forget(node: NodeId): void;
+  hasChanged({ id, replica, log }: Observed): boolean;
+  check(nodes: readonly Observed[], resting?: readonly Observed[]): void;
+}
+interface JoinInfo {
+  readonly nodes: readonly NetworkNode[];
+  readonly view: View;
+}
+interface Lasting {
+  readonly forMs: number;
+}
+type MembershipFault = {
+  readonly kind: "add-node";
+} | ({
+  readonly kind: "remove-node";
+} & OfNode) | ({
+  readonly kind: "replace";
+} & OfNode);
+interface Model<State, Input, Output> {
+  readonly initial: State;
+  step(state: State, input: Input, output: Output | undefined): State | undefined;
+  textOf(state: State): string;
+  keyOf(input: Input): string;
+}
+interface MoreSuites {
+  readonly native: CryptoSuite;
+}
+type NetworkAnswer = Omit<Extract<Input$2, {
+  type: "network";
+}>, "type">;
+type NetworkFault = ({
+  readonly kind: "loss" | "duplication" | "connection-reset";
+} & PerFrame) | ({
+  readonly kind: "reordering";
+  readonly byMs: number;
+} & PerFrame) | ({
+  readonly kind: "delay";
+  readonly minMs: number;
+  readonly maxMs: number;
+} & Lasting) | ({
+  readonly kind: "bandwidth";
+  readonly bytesPerMs: number;
+} & Lasting) | ({
+  readonly kind: "partition";
+  readonly side: readonly number[];
+} & Lasting) | ({
+  readonly kind: "one-way-partition";
+  readonly side: readonly number[];
+} & Lasting) | ({
+  readonly kind: "asymmetric-partition";
+  readonly deaf: readonly (readonly number[])[];
+} & Lasting) | ({
+  readonly kind: "bridge-partition";
+  readonly bridge: number;
+  readonly side: readonly number[];
+} & Lasting) | ({
+  readonly kind: "flapping";
+  readonly a: number;
+  readonly b: number;
+  readonly periodMs: number;
+} & Lasting) | BrokenLink;
+declare class NodeClock {
+  wrongByMs: number;
+  read(nowMs: number): number;
+  timeOfDay(nowMs: number): number;
+  timeOf(readingMs: number): number;
+  sleep(forMs: number): void;
+  takeSleep(): number;
+  jump(byMs: number): void;
+  setRate(rate: number, nowMs: number): void;
+}
+interface NodeObserver {
+  handleStart(node: ObservedHost, core: NodeCore, nowMs: number): void;
+  handleOutput(node: ObservedHost, output: Output$2): void;
+  handleArrival?(node: ObservedHost, from: NodeId, payload: Uint8Array): void;
+  handleTurn(node: ObservedHost): void;
+  handleEnd(node: ObservedHost): void;
+}
+interface NodeOptions$2 {
+  readonly preVote: boolean;
+  readonly leaderStickiness: boolean;
+  readonly random: (max: number) => number;
+  readonly restored?: RestoredState;
+}
+interface NodeSettings extends Pick<CoreConfig, "readLease" | "tokens" | "answersBytesMax"> {
+  readonly electionTimeoutMs?: number;
+}
+interface Observed {
+  readonly id: NodeId;
+  readonly replica: ObservedReplica;
+  readonly log: ObservedLog;
+}
+interface ObservedHost {
+  readonly id: NodeId;
+  readonly disk: {
+    readonly ledger: {
+      readonly firstSeqno: Seqno;
+      readonly entries: readonly Uint8Array[];
+    };
+    readonly hardState: HardState$2;
+  };
+}
+declare class ObservedLog {
+  get entries(): readonly StoredEntry$2[];
+  get length(): number;
+  get changes(): number;
+  at(seqno: number): StoredEntry$2 | undefined;
+  prefix(length: number): number | undefined;
+  viewAt(seqno: number): number;
+  get lastSignature(): number;
+  get firstMisplaced(): number | undefined;
+  get configurations(): readonly StoredEntry$2[];
+  get retirements(): readonly StoredEntry$2[];
+  lastOf(view: View): number;
+  removalOf(node: NodeId, end?: number): number;
+  prefixHash(length: number): number | undefined;
+  holdsPrefix(other: ObservedLog, length: number): boolean;
+  append(...entries: readonly StoredEntry$2[]): void;
+  truncate(to: number): void;
+}
+type ObservedReplica = Pick<Replication, "view" | "votedFor" | "role" | "lastSeqno" | "commitSeqno" | "lastCommittableSeqno" | "durableSeqno" | "configurations" | "retirementPhase" | "removedNodes" | "peers">;
+interface OfNode {
+  readonly node: number;
+}
+type Opened = {
+  readonly type: "opened";
+  readonly lostSynced: boolean;
+} | {
+  readonly type: "corrupt";
+};
+interface Operation<Input, Output> {
+  readonly id: number;
+  readonly client: number;
+  readonly input: Input;
+  readonly outcome: Outcome<Output>;
+  readonly invokedAt: number;
+  readonly returnedAt: number;
+  readonly invokedMs: number;
+  readonly returnedMs: number;
+}
+type Outcome<Output> = {
+  readonly type: "ok";
+  readonly output: Output;
+} | {
+  readonly type: "failed";
+} | {
+  readonly type: "unknown";
+};
+interface PerFrame extends Lasting {
+  readonly probability: number;
+}
+interface PlanOptions {
+  readonly random: SeededRandom;
+  readonly nodes: number;
+  readonly durationMs: number;
+  readonly kinds?: readonly FaultKind[];
+  readonly intensity?: number;
+  readonly upgrades?: boolean;
+  readonly clockDriftMax?: number;
+}
+interface PowerCut extends Lasting {
+  readonly kind: "power-cut";
+  readonly nodes: readonly number[];
+  readonly what: "entries" | "vote";
+  readonly afterMs: number;
+  readonly syncMs: number;
+  readonly withinMs: number;
+  readonly leaves: PowerLoss;
+}
+type PowerLoss = "lost-suffix" | "torn-write" | "reordered-writes";
+type ProcessFault = ({
+  readonly kind: "kill";
+} & OfNode & Lasting) | ({
+  readonly kind: "crash";
+} & OfNode & Lasting) | ({
+  readonly kind: "stop";
+} & OfNode & Lasting) | ({
+  readonly kind: "pause";
+} & OfNode & Lasting) | ({
+  readonly kind: "restart";
+} & OfNode) | ({
+  readonly kind: "upgrade";
+} & OfNode) | ({
+  readonly kind: "restart-empty";
+} & OfNode) | ({
+  readonly kind: "slow-start";
+  readonly startMs: number;
+} & OfNode & Lasting);
+type Program = Partial<Pick<CoreConfig, "app" | "release">>;
+interface Queued {
+  readonly to: NodeId;
+  readonly message: ConsensusMessage;
+}
+type ReadLevel = "committed" | "latest";
+interface Recording extends Pick<Report$3, "seed" | "traceHash"> {
+  readonly steps: readonly Step[];
+  readonly operations: readonly ShownOperation[];
+  readonly faults: readonly TimedFault[];
+  readonly violation?: {
+    readonly code: string;
+    readonly message: string;
+  };
+}
+declare class Refused extends Error {
+  readonly name = "Refused";
+}
+interface Register {
+  readonly value: string | null;
+  readonly version: number;
+}
+type RegisterInput = {
+  readonly type: "put";
+  readonly key: string;
+  readonly value: string;
+} | {
+  readonly type: "put-if";
+  readonly key: string;
+  readonly expected: string | null;
+  readonly value: string;
+} | {
+  readonly type: "delete";
+  readonly key: string;
+} | {
+  readonly type: "get";
+  readonly key: string;
+  readonly level: ReadLevel;
+};
+interface RegisterOutput {
+  readonly found: string | null;
+  readonly version: number;
+  readonly txId: TxId | undefined;
+}
+interface RegistersOptions {
+  readonly keys?: number;
+  readonly operationsPerKey?: number;
+}
+interface Remembered {
+  readonly view: number;
+  readonly votedFor: NodeId | undefined;
+  readonly lastSeqno: number;
+  readonly durableSeqno: number;
+  readonly commitSeqno: number;
+  readonly role: Role;
+  readonly phase: string | undefined;
+  readonly changes: number;
+  readonly length: number;
+  readonly lastSignature: number;
+  readonly committed: number | undefined;
+  readonly signed: number | undefined;
+  readonly all: number | undefined;
+  readonly matches: ReadonlyMap<NodeId, number>;
+}
+interface Reply {
+  readonly status: number;
+  readonly body: Readonly<Record<string, unknown>>;
+}
+interface Report$3 {
+  readonly seed: number;
+  readonly traceHash: string;
+  readonly simulatedMs: number;
+  readonly plan: readonly TimedFault[];
+  readonly startupMs: number;
+  readonly operations: Readonly<Record<"ok" | "failed" | "unknown", number>>;
+  readonly committed: number;
+  readonly checks: number;
+  readonly reached: ReadonlyMap<FaultKind, number>;
+  readonly violation?: Violation;
+}
+type RestartOutcome = "up" | "unreadable" | "damaged" | "lost";
+type Rotation = "rotate-ledger-secret" | "rotate-service-key";
+interface RunSettings extends Omit<SimulationOptions<never, never>, "subject" | "suite" | "policy"> {
+  readonly suite?: SuiteName;
+  readonly thinkMs?: readonly [
+    min: number,
+    max: number
+  ];
+}
+type RunSettings$2 = Omit<SimulationOptions<never, never>, "subject" | "suite" | "before">;
+declare class RunTrace {
+  frames: number;
+  get hash(): string;
+  handleFrame(atMs: number, from: NodeId, to: NodeId, type: FrameType, parts: readonly Uint8Array[]): void;
+  handleArrival(atMs: number, from: NodeId, to: NodeId, verdict: FrameVerdict$2): void;
+  handleEvent(node: NodeId, event: NodeEvent): void;
+}
+declare const SUITES: readonly [
+  "simulated",
+  "noble",
+  "native"
+];
+interface SavedFailure {
+  readonly run: string;
+  readonly page?: string;
+}
+interface SavedRun {
+  readonly settings: RunSettings$2;
+  readonly recording: Recording;
+}
+declare class ScenarioError extends Error {
+  readonly name = "ScenarioError";
+  readonly line: number;
+  constructor(line: number, message: string, options?: ErrorOptions);
+}
+declare class ScenarioNode {
+  readonly id: NodeId;
+  readonly preVote: boolean;
+  readonly replica: Replica<StoredEntry$2>;
+  readonly log: ObservedLog;
+  readonly outgoing: Queued[];
+  readonly answers: Map<number, number | ReadRefusal>;
+  transferred: TransferOutcome | undefined;
+  constructor(id: NodeId, options: NodeOptions$2, observers: readonly WorldObserver[]);
+  get ledger(): readonly StoredEntry$2[];
+  handle(input: Input<StoredEntry$2>): void;
+  tick(elapsedMs: number): void;
+  replicate(entry: Omit<StoredEntry$2, "seqno" | "view" | "bytes">): void;
+}
+interface ScenarioObserver extends WorldObserver {
+  command(command: Command): void;
+  printed(line: string): void;
+}
+interface ScenarioOptions {
+  readonly seed?: number;
+  readonly random?: (max: number) => number;
+  readonly preVote?: boolean;
+  readonly leaderStickiness?: boolean;
+  readonly observers?: readonly ScenarioObserver[];
+}
+type Script<Output> = Generator<Call, Output, Reply>;
+declare class SeededRandom {
+  constructor(seed: number);
+  u32(): number;
+  float(): number;
+  below(n: number): number;
+  upTo(max: number): number;
+  chance(probability: number): boolean;
+  pick<T>(items: readonly T[]): T;
+  shuffle<T>(items: T[]): void;
+  bytes(length: number): Uint8Array;
+}
+interface SentStep {
+  readonly type: "sent";
+  readonly node: number;
+  readonly to: number;
+  readonly id: number;
+  readonly what: string;
+  readonly view?: number;
+  readonly seqno?: number;
+  readonly commitSeqno?: number;
+  readonly entries?: number;
+}
+interface SessionClient {
+  handleMessage(message: Uint8Array): void;
+  handleEnd(): void;
+}
+interface Shown$2 {
+  readonly run: RunSettings$2;
+  readonly source?: string;
+  readonly at?: number;
+  readonly message?: number;
+  readonly speed?: number;
+}
+interface ShownOperation {
+  readonly client: number;
+  readonly input: string;
+  readonly outcome: "failed" | "unknown" | {
+    readonly output: string;
+  };
+}
+interface ShownState {
+  readonly role: string;
+  readonly view: number;
+  readonly committed: number;
+  readonly last: number;
+}
+interface Shrunk<Input, Output> {
+  readonly options: SimulationOptions<Input, Output> & Required<Pick<SimulationOptions<Input, Output>, Filled>>;
+  readonly report: Report$3;
+  readonly runs: number;
+}
+type SimulatedConfig = Omit<CoreConfig, "start" | "observe">;
+declare class SimulatedDisk {
+  readonly ledger: StoredLedger;
+  latencyMs: readonly [
+    min: number,
+    max: number
+  ];
+  armed: CrashPoint | undefined;
+  onSynced: ((synced: Synced) => void) | undefined;
+  failsToWrite: boolean;
+  failsToRead: boolean;
+  constructor(random: SeededRandom);
+  get firstSeqno(): Seqno;
+  get lastSeqno(): Seqno;
+  get syncedSeqno(): Seqno;
+  get entries(): readonly Uint8Array[];
+  get hardState(): HardState$2;
+  get secrets(): readonly KeptSecret[] | undefined;
+  get dueMs(): number;
+  handle(output: DiskOutput): void;
+  read(range: Extract<Output$2, {
+    type: "read";
+  }>): readonly Uint8Array[];
+  work(nowMs: number): FlushResult;
+  crash(how: PowerLoss): void;
+  open(isIntact: (entry: Uint8Array) => boolean): Opened | {
+    readonly type: "unreadable";
+  };
+  startOver(snapshotSeqno: Seqno, current: View): void;
+  fill(first: Seqno, entries: readonly Uint8Array[], lastView: View): void;
+  passOn(current: View): void;
+}
+declare class SimulatedNode {
+  readonly snapshots: SimulatedSnapshots;
+  readonly disk: SimulatedDisk;
+  readonly pages: SimulatedPages | undefined;
+  readonly clock: NodeClock;
+  impostor: (() => readonly NetworkNode[]) | undefined;
+  onDownfall: () => void;
+  constructor(config: SimulatedConfig, world: SimulatedWorld, old?: SimulatedNode);
+  get config(): SimulatedConfig;
+  get id(): NodeId;
+  get certificate(): Uint8Array;
+  get startsFromSnapshot(): number;
+  get unusableSnapshots(): number;
+  get isUp(): boolean;
+  get isPaused(): boolean;
+  get committed(): Seqno;
+  get commits(): number;
+  get secured(): Seqno;
+  get wakeMs(): number;
+  get chunks(): readonly Chunk$2[];
+  archive(nowMs: number): void;
+  replaceArchive(entries: readonly Uint8Array[]): void;
+  get vitals(): NodeCore["vitals"] | undefined;
+  install(program: Required<Program>): void;
+  start(start: Start, nowMs: number): void;
+  restart(nowMs: number): RestartOutcome;
+  recover(nowMs: number, { former, fromBackup }?: {
+    former?: number;
+    fromBackup?: true;
+  }): RestartOutcome;
+  startFrom(snapshot: SnapshotFile, config: SimulatedConfig, info: JoinInfo, nowMs: number): void;
+  inherit(info: JoinInfo, nowMs: number): void;
+  kill(how?: PowerLoss): void;
+  leave(nowMs: number): void;
+  stop(nowMs: number): void;
+  pause(): void;
+  resume(): void;
+  get role(): Role$2 | undefined;
+  get replication(): Replication | undefined;
+  get upgrade(): UpgradeState | undefined;
+  state(nowMs: number): NodeState | undefined;
+  request(request: SimulatedRequest, nowMs: number, answered: (answer: Answer) => void, gone?: AbortSignal): void;
+  handleRoom(state: DiskState, nowMs: number): void;
+  handleIssuerKeys(issuer: string, keys: IssuerKeys, nowMs: number): void;
+  openSession(client: SessionClient, nowMs: number): number | undefined;
+  handleSessionMessage(session: number, message: Uint8Array, nowMs: number): void;
+  closeSession(session: number, nowMs: number): void;
+  run(nowMs: number): void;
+}
+declare class SimulatedPages implements PageStorage {
+  readonly cacheBytes: number;
+  readonly key: PageStorage["key"];
+  file: PageFile;
+  stepsLeft: number;
+  starts: number;
+  rebuilds: number;
+  constructor(suite: CryptoSuite, id: NodeId, cacheBytes: number);
+  get dueMs(): number;
+  get isWaiting(): boolean;
+  randomBytes(length: number): Uint8Array;
+  read(position: number, length: number): Uint8Array;
+  write(position: number, parts: readonly Uint8Array[]): boolean;
+  discardFrom(position: number): void;
+  handleLoss(): void;
+  work({ checkpoints }: NodeCore, durable: number, nowMs: number, localMs: number): boolean;
+  crash(): void;
+}
+interface SimulatedRequest {
+  readonly method: string;
+  readonly path: string;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: Uint8Array;
+  readonly callerCertificate?: Uint8Array;
+}
+declare class SimulatedSnapshots {
+  readonly committed: Map<number & import("zod").$brand<"Seqno">, SnapshotFile>;
+  handle(output: SnapshotOutput$2): void;
+  keep(file: SnapshotFile): void;
+  discard(): void;
+  get oldest(): SnapshotFile | undefined;
+  get newest(): SnapshotFile | undefined;
+  isDamaged(file: SnapshotFile): boolean;
+  damageNewest(): boolean;
+  loseNewest(): boolean;
+  find(range: {
+    readonly from: number;
+    readonly to: number;
+  }, keys: SnapshotKeys): {
+    readonly found: StartSnapshot | undefined;
+    readonly unusable: number;
+  };
+}
+interface SimulatedWorld extends HostWorld {
+  readonly random: SeededRandom;
+  readonly cacheBytes?: number | undefined;
+  nodeAt?(apiAddress: string): SimulatedNode | undefined;
+}
+interface SimulationHost extends CommandHost {
+  readonly workers: number;
+  run(settings: RunSettings): Promise<Summary>;
+  shrink(settings: RunSettings): Promise<Summary | undefined>;
+  readonly page?: string | undefined;
+  readonly word?: ((text: string) => string) | undefined;
+  nowMs(): number;
+}
+interface SimulationOptions<Input, Output> extends Omit<ClusterOptions$2, "app" | "observer" | "commitTimeoutMs" | "network">, Pick<PlanOptions, "kinds" | "intensity" | "clockDriftMax"> {
+  readonly subject: Subject$2<Input, Output>;
+  readonly nodes?: number;
+  readonly spares?: number;
+  readonly durationMs?: number;
+  readonly clients?: number;
+  readonly policy?: ClientPolicy;
+  readonly sessions?: boolean;
+  readonly before?: Program;
+  readonly plan?: readonly TimedFault[];
+  readonly operationsMax?: number;
+}
+interface SimulationTestOptions<Input, Output, State = unknown> extends FailureSearch<Input, Output, State> {
+  readonly timeoutMs?: number;
+}
+interface SnapshotFile {
+  readonly seqno: Seqno;
+  readonly bytes: Uint8Array;
+  readonly receipt: Uint8Array;
+  readonly evidence?: Seqno;
+}
+type SnapshotKeys = Pick<CoreConfig, "suite" | "app" | "ledgerSecrets" | "pages">;
+type SnapshotOutput$2 = Extract<Output$2, {
+  type: "snapshot-piece" | "snapshot-dropped" | "snapshot-committed";
+}>;
+type StateInvariant = (committed: Reader) => void;
+interface StatusAnswer {
+  readonly node: NodeId;
+  readonly life: number;
+  readonly txId: TxId;
+  readonly status: TxStatus;
+  readonly atMs: number;
+}
+type Step = {
+  readonly atMs: number;
+} & (SentStep | {
+  readonly type: "arrived";
+  readonly node: number;
+  readonly from: number;
+  readonly id?: number;
+} | ({
+  readonly type: "state";
+  readonly node: number;
+} & ShownState) | {
+  readonly type: "up" | "down";
+  readonly node: number;
+} | {
+  readonly type: "fault";
+  readonly fault: number;
+} | {
+  readonly type: "called" | "returned";
+  readonly operation: number;
+});
+interface StoredEntry$2 extends Entry {
+  readonly data: string;
+  readonly signature?: boolean;
+}
+declare class StoredLedger {
+  constructor(random: SeededRandom);
+  get firstSeqno(): Seqno;
+  get lastSeqno(): Seqno;
+  get syncedSeqno(): Seqno;
+  get entries(): readonly Uint8Array[];
+  get unsynced(): number;
+  isChangedUpTo(to: Seqno): boolean;
+  append(entries: readonly {
+    readonly seqno: Seqno;
+    readonly bytes: Uint8Array;
+  }[]): void;
+  truncate(to: Seqno): void;
+  markSynced(count: number): void;
+  startAfter(snapshotSeqno: Seqno): void;
+  startOver(snapshotSeqno: Seqno): void;
+  archive(to: Seqno): boolean;
+  prepend(entries: readonly Uint8Array[]): void;
+  crash(how: PowerLoss, writing: number): void;
+  flipBit(position: number): boolean;
+  cutEnd(bytes: number): boolean;
+  open(durable: Seqno, isIntact: (entry: Uint8Array) => boolean): Opened;
+}
+interface Subject$2<Input, Output> {
+  readonly app: App;
+  readonly users?: Readonly<Record<string, TestUser>>;
+  workload(): Workload<Input, Output>;
+  readonly invariant?: StateInvariant;
+  judge?(committed: Reader, operations: readonly Operation<Input, Output>[]): void;
+}
+type SuiteName = (typeof SUITES)[number];
+interface Summary extends Pick<Report$3, "seed" | "traceHash" | "simulatedMs" | "operations" | "committed" | "checks"> {
+  readonly settings: RunSettings;
+  readonly reached: Readonly<Record<string, number>>;
+  readonly violation?: {
+    readonly code: string;
+    readonly message: string;
+    readonly atMs: number;
+  };
+}
+interface Synced {
+  readonly entries: boolean;
+  readonly votedFor: NodeId | undefined;
+}
+type TheftFault = {
+  readonly kind: "stolen-key-requests" | "stolen-key-views";
+  readonly everyMs: number;
+} & OfNode & Lasting;
+interface TimedFault {
+  readonly atMs: number;
+  readonly fault: Fault;
+}
+declare class Trace implements ScenarioObserver {
+  get lines(): readonly TraceLine[];
+  get text(): string;
+  command(command: Command): void;
+  printed(): void;
+  dropped(from: ScenarioNode, { to, message }: Queued): void;
+  step(node: ScenarioNode, input: Input<StoredEntry$2>, before: Before, outputs: readonly Output<StoredEntry$2>[]): void;
+}
+interface TraceLine {
+  readonly h_ts: string;
+  readonly tag: "raft_trace";
+  readonly cmd: string;
+  readonly cmd_prefix: string;
+  readonly msg: Readonly<Record<string, unknown>> & {
+    readonly function: string;
+  };
+}
+declare class Transcript implements ScenarioObserver {
+  get text(): string;
+  command(command: Command): void;
+  printed(line: string): void;
+  step({ id, replica, ledger }: ScenarioNode, input: Input<StoredEntry$2>, before: Before, outputs: readonly Output<StoredEntry$2>[]): void;
+  dropped(): void;
+}
+type Trust$2 = "trust-node" | "trust-spare";
+type Verdict$2<Input, Output> = {
+  readonly type: "linearizable";
+} | {
+  readonly type: "not-linearizable";
+  readonly key: string;
+  readonly operations: readonly Operation<Input, Output>[];
+  readonly longest: readonly number[];
+} | {
+  readonly type: "undecided";
+  readonly key: string;
+  readonly steps: number;
+};
+interface Violation {
+  readonly code: ViolationCode;
+  readonly message: string;
+  readonly atMs: number;
+  readonly cause: unknown;
+}
+type ViolationCode = "agreement" | "invariant" | "acknowledged-lost" | "applied-twice" | "applied-though-refused" | "wrong-state" | "status-went-back" | "tx-id-went-back" | "time-ahead" | "not-linearizable" | "undecided" | "no-progress" | "waste" | "impersonated" | "not-recovered" | "crashed" | "application";
+declare class ViolationError extends Error {
+  readonly name = "ViolationError";
+  readonly code: ViolationCode;
+  constructor(code: ViolationCode, message: string, options?: ErrorOptions);
+}
+interface WatchedRun {
+  readonly nowMs: number;
+  readonly operations: readonly Operation<unknown, unknown>[];
+}
+type WireFault = {
+  readonly kind: "wire-flip" | "wire-truncate" | "wire-replay" | "wire-reorder" | "wire-inject" | "wire-reflect" | "wire-splice" | "wire-delay" | "wire-flood";
+} & PerFrame;
+interface WorkCosts {
+  readonly writeMs: number;
+  readonly entryMs: number;
+  readonly kibMs: number;
+}
+interface Workload<Input, Output> {
+  next(random: SeededRandom, client: number): Input;
+  run(input: Input, operation: number): Script<Output>;
+}
+declare class World {
+  invariants: Invariants;
+  preVote: boolean;
+  leaderStickiness: boolean;
+  constructor(random: (max: number) => number, observers?: readonly WorldObserver[]);
+  get nodes(): readonly ScenarioNode[];
+  get ids(): readonly NodeId[];
+  has(id: NodeId): boolean;
+  node(id: NodeId): ScenarioNode;
+  create(id: NodeId, configuration?: Configuration): ScenarioNode;
+  connect(a: NodeId, b: NodeId): void;
+  disconnect(a: NodeId, b: NodeId): void;
+  primary(view: View | "latest"): ScenarioNode | undefined;
+  tick(id: NodeId, elapsedMs: number): void;
+  dispatch(from: ScenarioNode, queued: Queued): boolean;
+  dispatchNext(from: NodeId, to: NodeId): void;
+  dispatchFrom(id: NodeId, count?: number): void;
+  dispatchAllOnce(): void;
+  dispatchAll(): void;
+  drop(id: NodeId, matches: (queued: Queued) => boolean): void;
+}
+interface WorldObserver {
+  step(node: ScenarioNode, input: Input<StoredEntry$2>, before: Before, outputs: readonly Output<StoredEntry$2>[]): void;
+  dropped(from: ScenarioNode, queued: Queued): void;
+}
+declare function backupSourceOf(node: SimulatedNode): BackupSource;
+declare function checkAgreement(nodes: readonly SimulatedNode[], seed: number): void;
+declare function checkLinearizable<State, Input, Output>(model: Model<State, Input, Output>, operations: readonly Operation<Input, Output>[], { stepsMax }?: {
+  readonly stepsMax?: number;
+}): Verdict$2<Input, Output>;
+declare function checkNode(node: Observed): void;
+declare function checkPair(a: Observed, b: Observed): void;
+declare function checkRead(id: NodeId, committed: number, seqno: number): void;
+declare function checkRoleChange(id: NodeId, before: Role, after: Role, phase: string | undefined): void;
+declare function checkStatuses(answers: readonly StatusAnswer[]): void;
+declare function checkStep(before: Remembered, node: Observed): void;
+declare function checkTogether(nodes: readonly Observed[], resting?: readonly Observed[]): void;
+declare function checkTxOrder<Input, Output>(operations: readonly Operation<Input, Output>[], txIdOf: (operation: Operation<Input, Output>) => TxId | undefined): void;
+declare function defineSimulation<Input, Output, State>(simulation: FailureSearch<Input, Output, State>): FailureSearch<Input, Output, State>;
+declare function expectedTranscript(text: string): string | undefined;
+declare function findFailure<Input, Output, State>(options: FailureSearch<Input, Output, State>, saved?: string): FoundFailure | undefined;
+declare function fragmentOf(shown: Shown$2): string;
+declare function memoryPlace(): BackupPlace;
+declare function parseScenario(text: string): readonly Command[];
+declare function planFaults(options: PlanOptions): TimedFault[];
+declare function record<Input, Output>(options: SimulationOptions<Input, Output>): Recording;
+declare function recordedPage(page: string, runs: readonly SavedRun[]): string;
+declare function reduceList<T>(items: readonly T[], fails: (fewer: readonly T[]) => boolean, mayContinue?: () => boolean): readonly T[];
+declare const registerModel: Model<Register, RegisterInput, RegisterOutput>;
+declare const registersApp: App<{
+  "GET /registers/:key": {
+    readonly params: {
+      readonly key: string;
+    };
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      found: string | null;
+      version: number;
+    };
+  };
+  "POST /registers/:key/look": {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      readonly txId: string;
+      readonly status: "committed" | "pending";
+      found: string | null;
+      version: number;
+    };
+  };
+  "PUT /registers/:key": {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      readonly txId: string;
+      readonly status: "committed" | "pending";
+      found: string | null;
+      version: number;
+    };
+  };
+  "DELETE /registers/:key": {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      readonly txId: string;
+      readonly status: "committed" | "pending";
+      found: string | null;
+      version: number;
+    };
+  };
+  "PATCH /registers/:key": {
+    readonly params: Readonly<Record<string, string>>;
+    readonly query: Readonly<Record<string, string | undefined>>;
+    readonly body: undefined;
+    readonly reply: {
+      readonly txId: string;
+      readonly status: "committed" | "pending";
+      found: string | null;
+      version: number;
+    };
+  };
+}>;
+declare function registersSubject(options?: RegistersOptions): Subject$2<RegisterInput, RegisterOutput>;
+declare function registersWorkload({ keys, operationsPerKey, }?: RegistersOptions): Workload<RegisterInput, RegisterOutput>;
+declare function remember({ replica, log }: Observed): Remembered;
+declare function runScenario(text: string, options?: ScenarioOptions): readonly string[];
+declare function runSettings(settings: RunSettings, suites?: MoreSuites): Summary;
+declare function sameEntry(a: StoredEntry$2, b: StoredEntry$2): boolean;
+declare function saveFailure<Input, Output, State>(simulation: FailureSearch<Input, Output, State>, failure: FoundFailure): SavedFailure;
+declare function scenarioCommand(argv: readonly string[], host: CommandHost): number;
+declare function shrink<Input, Output>(options: SimulationOptions<Input, Output>, failed: Report$3, runsMax?: number, run?: (options: SimulationOptions<Input, Output>) => Report$3): Shrunk<Input, Output>;
+declare function shrinkSettings(settings: RunSettings, suites?: MoreSuites): Summary | undefined;
+declare function simulate<Input, Output>(options: SimulationOptions<Input, Output>, watch?: (run: WatchedRun) => NodeObserver): Report$3;
+declare function simulationCommand(argv: readonly string[], host: SimulationHost): Promise<number>;
+declare function simulationTest<Input, Output, State>(name: string, options: SimulationTestOptions<Input, Output, State>): void;
+declare function trueTimeOfDay(nowMs: number): number;
+declare function withTranscript(text: string, transcript: string): string;
+
+// packages/transport
+type AcceptState = "none" | "claimed" | "authentic";
+type Adversary = (frame: WireFrame) => readonly ForgedFrame[] | undefined;
+declare const BUFFER_BYTES_MAX: number;
+declare const COPY_BYTES_MAX: number;
+type CloseReason = "ended" | "failed" | "dial-failed" | "dial-timeout" | "frame-refused" | "sender-mismatch" | "replaced" | "forged" | "flooding" | "silent" | "crowded-out" | "handler-failed" | "removed" | "cut" | "closing";
+declare class Connection$2 implements FrameSink {
+  readonly number: number;
+  readonly dialled: boolean;
+  remoteNetwork: string;
+  peer: NodeId | undefined;
+  static dial(number: number, peer: NodeId | undefined, { host, port }: Address, owner: ConnectionOwner): Connection$2;
+  static adopt(number: number, socket: $nodenet.Socket, owner: ConnectionOwner): Connection$2;
+  static accept(number: number, socket: $nodenet.Socket, owner: ConnectionOwner): Connection$2;
+  private constructor();
+  get connected(): boolean;
+  get closed(): boolean;
+  get authentic(): boolean;
+  get confirmed(): boolean;
+  get bytesRead(): number;
+  get bufferedBytes(): number;
+  get frameBytesMax(): number;
+  send(type: FrameType, parts: readonly Uint8Array[], payloadBytes: number): void;
+  sendLinkFrame(): void;
+  flush(): void;
+  setAuthentic(): void;
+  handleTick(): void;
+  close(reason: CloseReason, cause?: unknown): void;
+  destroy(reason: CloseReason, cause?: unknown): void;
+  handleFrame(head: FrameHead, payload: Uint8Array): boolean;
+}
+interface ConnectionOwner {
+  readonly settings: Pick<TcpSettings, "self" | "frameBytesMax" | "unprovenFrameBytesMax" | "dialTimeoutMs" | "closeTimeoutMs" | "linkFrames">;
+  readonly segmentBytes?: number;
+  handleConnected(connection: Connection$2): void;
+  handleSender(connection: Connection$2, sender: NodeId): boolean;
+  handleFrame(connection: Connection$2, head: FrameHead, payload: Uint8Array): void;
+  handleConfirmed(connection: Connection$2): void;
+  handleRefused(connection: Connection$2, code: FrameRefusal, message: string): void;
+  handleClosed(connection: Connection$2, reason: CloseReason, cause: unknown): void;
+  handleGone(connection: Connection$2): void;
+  requestFlush(connection: Connection$2): void;
+}
+declare const DELIVERIES_PER_ADVANCE_MAX = 100000;
+declare const DIAL_BACKOFF: BackoffRange;
+type DialState = "none" | "waiting" | "dialling" | "connected" | "authentic";
+interface DropCounts {
+  readonly bufferFull: number;
+  readonly noPath: number;
+  readonly tooLarge: number;
+}
+declare const FRAME_BYTES_MAX: number;
+interface FaultCounts {
+  carried: number;
+  lost: number;
+  duplicated: number;
+  reordered: number;
+  reset: number;
+  cut: number;
+  throttled: number;
+}
+interface ForgedFrame extends WireFrame {
+  readonly delayMs: number;
+  readonly stranger?: string;
+}
+interface Frame {
+  readonly from: NodeId;
+  readonly type: FrameType;
+  readonly payload: Uint8Array;
+  readonly stranger?: string | undefined;
+}
+type FrameHandler = (frame: Frame) => FrameVerdict$2;
+type FrameRefusal = "too-large" | "truncated" | "unknown-kind" | "malformed";
+interface FrameSink {
+  readonly frameBytesMax: number;
+  handleFrame(head: FrameHead, payload: Uint8Array): boolean;
+}
+type FrameVerdict$2 = "authentic" | "unproven" | "forged";
+interface InMemoryNetwork {
+  transport(options: InMemoryTransportOptions): Transport;
+  setFaults(faults: Partial<NetworkFaults>): void;
+  setAdversary(adversary: Adversary | undefined): void;
+  readonly counts: Readonly<FaultCounts>;
+  hold(id: NodeId): void;
+  release(id: NodeId): void;
+  crash(id: NodeId): void;
+  cut(a: NodeId, b: NodeId, direction?: "both" | "one-way"): void;
+  heal(a?: NodeId, b?: NodeId, direction?: "both" | "one-way"): void;
+  partition(groups: readonly (readonly NodeId[])[]): void;
+  advance(nowMs: number): number;
+  readonly nowMs: number;
+  readonly nextDueMs: number | undefined;
+}
+interface InMemoryNetworkOptions {
+  readonly random: () => number;
+  readonly addresses?: "assumed" | "required";
+  readonly scrubPayloads?: boolean;
+}
+interface InMemoryTransportOptions {
+  readonly self: NodeId;
+  readonly onFrame: FrameHandler;
+  readonly onLink?: LinkObserver;
+  readonly onPeerDown?: PeerDownHandler;
+  readonly frameBytesMax?: number;
+  readonly unprovenFrameBytesMax?: number;
+  readonly bufferBytesMax?: number;
+}
+declare const LOBBY_LIMITS: LobbyLimits;
+type LinkEvent = {
+  readonly type: "dialling";
+  readonly peer: NodeId;
+  readonly connection: number;
+  readonly address: string;
+} | {
+  readonly type: "connected";
+  readonly peer: NodeId;
+  readonly connection: number;
+} | {
+  readonly type: "accepted";
+  readonly connection: number;
+  readonly remote: string;
+} | {
+  readonly type: "claimed";
+  readonly peer: NodeId;
+  readonly connection: number;
+} | {
+  readonly type: "authenticated";
+  readonly peer: NodeId;
+  readonly connection: number;
+  readonly dialled: boolean;
+} | {
+  readonly type: "confirmed";
+  readonly peer: NodeId;
+  readonly connection: number;
+  readonly dialled: boolean;
+} | {
+  readonly type: "frame-refused";
+  readonly peer: NodeId | undefined;
+  readonly connection: number;
+  readonly code: FrameRefusal;
+  readonly message: string;
+} | {
+  readonly type: "closed";
+  readonly peer: NodeId | undefined;
+  readonly connection: number;
+  readonly dialled: boolean;
+  readonly reason: CloseReason;
+  readonly cause?: unknown;
+} | {
+  readonly type: "accept-failed";
+  readonly cause: unknown;
+};
+type LinkObserver = (event: LinkEvent) => void;
+interface LinkState {
+  readonly peer: NodeId;
+  readonly address: string | undefined;
+  readonly dialled: DialState;
+  readonly accepted: AcceptState;
+  readonly sendsOn: "dialled" | "accepted" | "none";
+  readonly carriesLarge: boolean;
+  readonly bufferedBytes: number;
+  readonly framesSent: number;
+  readonly framesReceived: number;
+  readonly dropped: DropCounts;
+}
+declare class Lobby<T extends Visitor> {
+  constructor(limits: LobbyLimits, isKnown: (network: string) => boolean);
+  get size(): number;
+  admit(visitor: T): T | undefined;
+  claimed(visitor: T): T | undefined;
+  leave(visitor: T): void;
+}
+interface LobbyLimits {
+  readonly total: number;
+  readonly perNetwork: number;
+  readonly perPeer: number;
+}
+declare const NO_FAULTS: NetworkFaults;
+interface NetworkFaults {
+  readonly loss: number;
+  readonly duplicate: number;
+  readonly delayMs: readonly [
+    min: number,
+    max: number
+  ];
+  readonly reorder: number;
+  readonly reorderMs: number;
+  readonly reset: number;
+  readonly bytesPerMs: number;
+}
+interface OpenOptions$2 {
+  readonly self: NodeId;
+  readonly onFrame: FrameHandler;
+  readonly onLink: (event: LinkEvent) => void;
+  readonly frameBytesMax?: number;
+  readonly unprovenFrameBytesMax?: number;
+  readonly bufferBytesMax?: number;
+  readonly address?: string;
+}
+type PeerDownHandler = (peer: NodeId) => void;
+interface ResettableNetwork extends InMemoryNetwork {
+  reset(a: NodeId, b: NodeId, redial?: "accepted" | "refused"): void;
+}
+interface TcpOptions {
+  readonly self: NodeId;
+  readonly listen: {
+    readonly host: string;
+    readonly port: number;
+  };
+  readonly onFrame: FrameHandler;
+  readonly onLink?: LinkObserver;
+  readonly onPeerDown?: PeerDownHandler;
+  readonly frameBytesMax?: number;
+  readonly unprovenFrameBytesMax?: number;
+  readonly bufferBytesMax?: number;
+  readonly random?: () => number;
+  readonly dialBackoff?: BackoffRange;
+  readonly dialTimeoutMs?: number;
+  readonly keepaliveMs?: number;
+  readonly closeTimeoutMs?: number;
+  readonly unprovenConnections?: LobbyLimits | Omit<LobbyLimits, "perNetwork">;
+}
+interface TcpSettings extends Required<Omit<TcpOptions, "listen" | "keepaliveMs" | "onPeerDown">>, Pick<TcpOptions, "onPeerDown"> {
+  readonly unprovenConnections: LobbyLimits;
+  readonly linkFrames: boolean;
+  readonly tickMs: number;
+}
+interface TcpTransport extends Transport {
+  readonly address: Address;
+}
+declare const TcpTransport: abstract new (...parts: never) => TcpTransport;
+declare class TestNode {
+  readonly id: NodeId;
+  readonly received: Frame[];
+  readonly events: LinkEvent[];
+  verdict: FrameHandler;
+  constructor(id: NodeId);
+  get transport(): Transport;
+  get address(): string;
+  open(fixture: TransportFixture, options?: Partial<OpenOptions$2>): Promise<this>;
+  link(peer: NodeId): LinkState | undefined;
+  happened(type: LinkEvent["type"]): LinkEvent[];
+}
+interface Transport {
+  send(to: NodeId, type: FrameType, parts: readonly Uint8Array[]): boolean;
+  setPeer(peer: NodeId, address: string | undefined): void;
+  peers(): readonly LinkState[];
+  close(): Promise<void>;
+}
+declare class TransportError extends CodedError<TransportErrorCode> {
+  readonly name = "TransportError";
+}
+type TransportErrorCode = "address-in-use" | "address-denied" | "bad-address" | "listen-failed" | "id-in-use";
+interface TransportFactory {
+  readonly name: string;
+  create(): TransportFixture;
+}
+interface TransportFixture {
+  open(options: OpenOptions$2): Promise<TransportUnderTest>;
+  progress(): Promise<void>;
+}
+interface TransportUnderTest {
+  readonly transport: Transport;
+  readonly address: string;
+}
+declare const UNPROVEN_FRAME_BYTES_MAX: number;
+interface Visitor {
+  readonly remoteNetwork: string;
+  readonly peer: NodeId | undefined;
+}
+interface WireFrame {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly type: FrameType;
+  readonly payload: Uint8Array;
+}
+declare function inMemoryNetwork(options: InMemoryNetworkOptions): ResettableNetwork;
+declare function listen$2(server: $nodenet.Server, at: Address): Promise<Address>;
+declare function tcp(options: TcpOptions): Promise<TcpTransport>;
+declare function testId(digit: string): NodeId;
+declare function transportConformance(factory: TransportFactory): void;
+
+// packages/verify
+type Absence = "erased" | "expired" | "lost" | "missing";
+interface Anchor {
+  readonly standing: Standing;
+  readonly serviceId: string;
+  readonly root: Uint8Array;
+  readonly rootTxId: TxId;
+  readonly receipt: string;
+  readonly issuedAt: number;
+  readonly timeAheadMs?: number;
+  readonly last: TxId;
+  readonly isUnsigned?: true;
+}
+interface Asked {
+  readonly map?: string | undefined;
+  readonly key?: string | Uint8Array | undefined;
+  readonly row?: readonly string[] | undefined;
+  readonly prefix?: string | Uint8Array | undefined;
+  readonly log?: string | undefined;
+  readonly table?: string | undefined;
+  readonly since?: number | undefined;
+  readonly until?: number | undefined;
+  readonly at?: number | string | undefined;
+}
+interface AuditFacts extends ExportFacts {
+  readonly events?: EventFacts;
+  readonly erasures?: SidePart;
+  readonly hasOtherLogsOnly?: true;
+}
+declare class AuditFileCheck {
+  constructor(options: ProofOptions, keepsValues?: boolean);
+  get time(): number | undefined;
+  get awaitsEvent(): boolean;
+  get lastRows(): readonly AuditRow[];
+  lastRowGroups(): Generator<readonly AuditRow[]>;
+  add(line: string): Promise<readonly AuditRow[]>;
+  end(): Promise<AuditFacts>;
+}
+interface AuditFileHead {
+  readonly viewer: string;
+  readonly serviceCertificate: string;
+  readonly checkpoint?: string | undefined;
+  readonly timestamps?: readonly FileTimestamp[] | undefined;
+  readonly title?: string | undefined;
+  readonly issuer?: string | undefined;
+}
+interface AuditRow extends ProvenChange {
+  readonly type?: "event" | "row";
+  readonly absent?: Absence;
+  readonly head?: string;
+  readonly removal?: {
+    readonly who: string | undefined;
+    readonly time: number;
+  };
+  readonly copies?: number;
+  readonly user?: UserRecord | null;
+}
+type Basis = "ledger" | "service" | "former-key" | "none";
+interface Bundle {
+  readonly proof: string;
+  readonly salt?: Uint8Array | undefined;
+  readonly callers?: string | undefined;
+  readonly checkpoint?: string | undefined;
+  readonly paths?: readonly (readonly Uint8Array[])[] | undefined;
+  readonly timestamps?: readonly FileTimestamp[] | undefined;
+}
+declare const CALLERS_LINE: string;
+declare const COLUMNS_MAX = 8;
+declare const COSE: {
+  readonly tag: 18;
+  readonly header: {
+    readonly algorithm: 1;
+    readonly keyId: 4;
+    readonly vds: 395;
+    readonly claims: 15;
+    readonly ccf: "ccf.v1";
+  };
+  readonly vdsOfCcf: 2;
+  readonly claims: {
+    readonly issuedAt: 6;
+    readonly issuer: 1;
+    readonly subject: 2;
+  };
+  readonly txId: "txid";
+  readonly proofs: {
+    readonly all: 396;
+    readonly inclusion: -1;
+    readonly consistency: -2;
+  };
+  readonly proof: {
+    readonly start: 1;
+    readonly path: 2;
+  };
+};
+declare const COSE_ALGORITHMS: {
+  readonly "P-384": -35;
+  readonly "P-256": -7;
+};
+interface Checked {
+  readonly isWitnessed?: boolean;
+  readonly isLogAsked?: boolean;
+  readonly asked?: Asked | undefined;
+  readonly now?: number | undefined;
+  readonly acceptedRecoveries?: readonly string[] | undefined;
+}
+interface CheckedReceipt {
+  readonly facts: ConfirmedReceipt;
+  readonly signed: ReceiptFacts | undefined;
+}
+type Claim = OwnClaim & {
+  readonly recoveries: readonly number[];
+};
+interface Climb {
+  readonly from: LeafRange;
+  readonly siblings: readonly (LeafRange & {
+    readonly isLeft: boolean;
+  })[];
+}
+interface ConfirmReceiptOptions extends VerifyReceiptOptions, KeyHistory$2 {
+}
+interface Confirmation {
+  readonly confirmedBy?: Reference["type"];
+  readonly unconfirmed?: string;
+  readonly laterRecoveries?: readonly Recovery[];
+}
+interface ConfirmedReceipt extends Omit<ReceiptStatement, "signed"> {
+  readonly standing: Standing;
+  readonly former?: FormerIdentity;
+}
+interface ConsistencyFacts {
+  readonly root: Uint8Array;
+  readonly txId: TxId;
+  readonly issuedAt: number;
+  readonly serviceId: string;
+}
+interface ConsistencyProof {
+  readonly anchor: Uint8Array;
+  readonly path: readonly ProofStep[];
+}
+type ContradictionCode = "forked" | "cut-off" | "after-end";
+declare class ContradictionError extends CodedError<ContradictionCode> {
+  readonly name = "ContradictionError";
+}
+interface CoseHeader {
+  readonly algorithm: -35 | -7;
+  readonly keyId: string;
+  readonly issuedAt: number;
+  readonly issuer: string;
+  readonly subject: string;
+  readonly txId: TxId;
+}
+interface CoseProof {
+  readonly writeSetDigest: Uint8Array;
+  readonly commitEvidence: string;
+  readonly claimsDigest: Uint8Array;
+  readonly path: readonly ProofStep[];
+}
+interface CoseSign1 {
+  readonly header: CoseHeader;
+  readonly protectedBytes: Uint8Array;
+  readonly signature: Uint8Array;
+  readonly proof?: CoseProof;
+}
+interface Cosignature {
+  readonly key: NoteKey;
+  readonly time: number;
+  readonly line: string;
+}
+declare const DATA_START = "<div hidden><plaintext>";
+declare const DEPTH: {
+  readonly table: 1;
+  readonly tags: 2;
+  readonly head: 3;
+  readonly row: 4;
+  readonly whole: 5;
+};
+declare const DIGEST_BYTES = 32;
+interface Dated {
+  readonly slowest: (Stamp & {
+    readonly delayMs: number;
+  }) | undefined;
+  readonly delayMsMax: number;
+  readonly aheadMs: number;
+  readonly stamped: number;
+  readonly unstamped: number;
+  readonly skipped: readonly string[];
+  readonly pauseMsMax?: number | undefined;
+  readonly end?: DatedEnd;
+  readonly authority?: string;
+}
+type DatedEnd = {
+  readonly type: "write" | "unrecorded" | "unstamped";
+} | {
+  readonly type: "stamped";
+  readonly delayMs: number;
+  readonly pause: Pause;
+  readonly before: Pause | undefined;
+};
+interface Decoded {
+  readonly type: "text" | "number" | "tuple" | "hex";
+  readonly text: string;
+}
+interface Description {
+  readonly title: string;
+  readonly isWhole: boolean;
+  readonly level?: Level;
+  readonly fields: readonly Field[];
+  readonly parts: readonly Part$2[];
+}
+declare const ENTRY_PREFIX: Uint8Array<ArrayBuffer>;
+declare const EVENTS_FORMAT = "sealane/events/1";
+declare const EVENTS_FORMAT_2 = "sealane/events/2";
+declare const EXPORT_FORMAT = "sealane/export/1";
+declare const EXPORT_FORMAT_2 = "sealane/export/2";
+interface EventFacts {
+  readonly log: string;
+  readonly count: number;
+  readonly erased: number;
+  readonly missing: number;
+  readonly expired?: number;
+  readonly lost?: number;
+  readonly gaps?: readonly Gap[];
+  readonly table?: string;
+  readonly row?: string | null;
+  readonly isState?: true;
+  readonly nameThen?: string;
+  readonly hasFormerColumns?: true;
+  readonly migrations?: number;
+  readonly isDropped?: true;
+  readonly spellings?: "several" | "unknown";
+  readonly doubt?: "unsettled" | "behind" | "rekeyed";
+}
+type Evidence = {
+  readonly kind: "receipt" | "consistency-receipt";
+  readonly content: Uint8Array | string;
+} | ({
+  readonly kind: "proof";
+  readonly content: Uint8Array | string;
+} & Omit<Bundle, "proof">) | {
+  readonly kind: "witness-proof" | "checkpoint";
+  readonly content: string;
+} | {
+  readonly kind: "audit-file";
+  readonly content: AsyncIterable<Uint8Array>;
+};
+declare class ExportCheck {
+  constructor(options: ProofOptions);
+  get cursor(): string | null | undefined;
+  get time(): number | undefined;
+  add(json: Uint8Array | string): Promise<readonly ProvenChange[]>;
+  end(): Promise<ExportFacts>;
+}
+interface ExportFacts extends Anchor, Recoveries, Confirmation, Support {
+  readonly map: string;
+  readonly prefix: Uint8Array;
+  readonly since: number;
+  readonly until: number;
+  readonly changes: number;
+  readonly basis: Basis;
+  readonly isOver: boolean;
+  readonly hasOlder: boolean;
+  readonly isLinkedFromZero?: true;
+}
+type ExportPage$2 = TypeOf$2<typeof exportPage> & WithCodecs;
+interface Field {
+  readonly label: string;
+  readonly text: string;
+}
+interface Field$2<T> {
+  read(json: unknown): T;
+  write(value: T): unknown;
+}
+type FileContent = Uint8Array | string | AsyncIterable<Uint8Array>;
+interface FileTimestamp {
+  readonly checkpoint: string;
+  readonly token: Uint8Array;
+  readonly path: readonly Uint8Array[];
+  readonly shared?: (TreeHead & {
+    readonly path: readonly Uint8Array[];
+  }) | undefined;
+}
+type Finding$2 = ({
+  readonly kind: "receipt";
+} & CheckedReceipt) | {
+  readonly kind: "consistency-receipt";
+  readonly facts: ConsistencyFacts;
+} | {
+  readonly kind: "proof";
+  readonly facts: ProofFacts;
+} | {
+  readonly kind: "audit-file";
+  readonly facts: AuditFacts;
+  readonly viewer: string;
+} | {
+  readonly kind: "state-file";
+  readonly facts: StateFacts;
+  readonly viewer: string;
+} | {
+  readonly kind: "witness-proof";
+  readonly facts: WitnessedFacts;
+} | {
+  readonly kind: "checkpoint";
+  readonly facts: WitnessedCheckpoint;
+};
+interface FormerIdentity {
+  readonly id: string;
+  readonly last: TxId;
+  readonly endedBy: "recovery" | "new-key";
+  readonly key?: Uint8Array;
+}
+declare class Frontier<Node> {
+  constructor(join: Join<Node>);
+  get size(): number;
+  push(node: Node, leaves?: number): void;
+  skipTo(end: number, nodes: readonly Node[]): boolean;
+  root(): Node | undefined;
+}
+interface Gap {
+  readonly table: string;
+  readonly since: number;
+  readonly until?: number;
+}
+declare const HEAD_BYTES = 64;
+type HiddenContent = TypeOf$2<typeof hidden>;
+declare const IDENTITIES_FORMAT = "sealane/identities/1";
+interface Invalid {
+  readonly result: "refused" | "unchecked";
+  readonly kind: Kind | undefined;
+  readonly title: string;
+  readonly reason: string;
+  readonly error: ReceiptError | ContradictionError | WitnessError;
+  readonly fileAlone?: Valid;
+}
+type Join<Node> = (left: Node, right: Node) => Node;
+interface JsonReceipt {
+  readonly signature: string;
+  readonly proof: readonly ({
+    readonly left: string;
+  } | {
+    readonly right: string;
+  })[];
+  readonly node_id: string;
+  readonly cert: string;
+  readonly leaf_components?: {
+    readonly write_set_digest: string;
+    readonly commit_evidence: string;
+    readonly claims_digest?: string;
+  };
+  readonly leaf?: string;
+  readonly service_endorsements?: readonly string[];
+  readonly is_signature_transaction?: boolean;
+}
+declare const KIND_NAMES: {
+  readonly receipt: "a receipt";
+  readonly "consistency-receipt": "a consistency receipt";
+  readonly proof: "a proof";
+  readonly "audit-file": "an auditor's file";
+  readonly "state-file": "the file of a state";
+  readonly "witness-proof": "a witness proof";
+  readonly checkpoint: "a checkpoint";
+};
+type KeyAnswer = Pick<ProofFacts, "change" | "older" | "next" | "issuedAt" | "recoveries" | "keyCodecs">;
+type KeyCodec = CodecForm | "plain" | null;
+interface KeyHistory$2 {
+  readonly consistency?: Uint8Array | string | undefined;
+  readonly identities?: Uint8Array | string | undefined;
+  readonly ledger?: {
+    readonly root: Uint8Array;
+    readonly serviceIds: readonly string[];
+  } | undefined;
+}
+type KeyProof = TypeOf$2<typeof keyProof> & WithCodecs;
+type KeyRole = "log" | "witness";
+type Kind = keyof typeof KIND_NAMES;
+declare const LEVELS: readonly [
+  "unconfirmed",
+  "asserted",
+  "recorded",
+  "witnessed"
+];
+declare const LEVEL_TEXTS: Readonly<Record<Level, string>>;
+type LateHash = Uint8Array | Promise<Uint8Array>;
+interface LeafRange {
+  readonly start: number;
+  readonly end: number;
+}
+interface LedgerRoot {
+  readonly root: Uint8Array;
+  readonly rootTxId: TxId;
+}
+type Level = (typeof LEVELS)[number];
+interface Listed {
+  readonly name: string;
+  readonly size: number;
+  readonly authority: number;
+}
+interface LogCheckpoint {
+  readonly origin: string;
+  readonly size: number;
+  readonly root: Uint8Array;
+}
+interface LogPlace extends LogSource {
+  write(path: string, bytes: Uint8Array): Promise<void>;
+}
+interface LogSource {
+  read(path: string, bytesMax?: number): Promise<Uint8Array | undefined>;
+}
+type Members<Fields> = {
+  readonly [Name in keyof Fields]: TypeOf$2<Fields[Name]>;
+};
+type Moment = {
+  readonly txId: TxId;
+} | {
+  readonly time: number;
+};
+declare const NOTE_BYTES_MAX: number;
+interface NoAnswer {
+  readonly reason: string;
+}
+interface NoteKey {
+  readonly role: KeyRole;
+  readonly name: string;
+  readonly id: Uint8Array;
+  readonly publicKey: Uint8Array;
+}
+interface NoteSigner {
+  readonly key: NoteKey;
+  readonly seed: Uint8Array;
+}
+interface Notice {
+  readonly number: number;
+  readonly what: string;
+  readonly who: string | undefined;
+  readonly arrived: number;
+  readonly at: number;
+  readonly tableId: number | undefined;
+  readonly table: string;
+  readonly since: number;
+  readonly before: number;
+  readonly events: readonly Span[];
+  readonly kept: readonly Span[];
+  readonly problem: unknown;
+  readonly isRekeyed: boolean;
+  readonly wasDetached: boolean;
+  readonly hasSpellings?: boolean;
+  readonly mayBeRetyped?: true;
+  readonly hasFoundNothing?: true;
+}
+declare class Notices {
+  readonly all: Notice[];
+  add(value: Uint8Array | undefined, arrived: number): void;
+  naming(what: string, number: number): Notice | undefined;
+  fateOf(number: number, arrived: number, head: string | undefined, removals?: Notices): {
+    absent: Absence;
+    by?: Notice | undefined;
+  };
+  ofTable(name: string, untilMs?: number): Notice[];
+  watchAt(name: string, untilMs: number): Notice | undefined;
+  isSettledAt({ table, tableId }: Notice, untilMs: number): boolean;
+  gapsIn(sinceMs: number, untilMs: number, table?: string): Gap[];
+}
+type OnLeaf = (seqno: number, leaf: Uint8Array) => void;
+type OpenedRecovery = TypeOf$2<typeof recovery>;
+type OpenedStamp = NonNullable<OpenedTransaction["stamp"]>;
+type OpenedStatement = TypeOf$2<typeof statement>;
+type OpenedTransaction = TypeOf$2<typeof stateTransaction>;
+type OwnClaim = {
+  readonly map: string;
+  readonly keyCodecs?: Support["keyCodecs"];
+} & ({
+  readonly type: "key";
+  readonly key: Uint8Array;
+  readonly change: number;
+  readonly at?: TxId | undefined;
+  readonly until?: number | undefined;
+} | {
+  readonly type: "period";
+  readonly prefix: Uint8Array;
+  readonly since: number;
+  readonly until: number;
+  readonly changes: number;
+  readonly hasOlder: boolean;
+} | {
+  readonly type: "state";
+  readonly prefix: Uint8Array;
+  readonly until: number;
+  readonly keys: number;
+  readonly older: number;
+  readonly digest: Uint8Array;
+});
+declare const PROOF_BYTES_MAX: number;
+declare const PROOF_FORMAT = "sealane/proof/1";
+declare const PROOF_FORMAT_2 = "sealane/proof/2";
+type Page = KeyProof | ExportPage$2 | StatePage;
+interface Part$2 {
+  readonly isLimit: boolean;
+  readonly text: string;
+}
+interface Pause {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+type PeriodAnswer = Pick<ExportFacts, "isOver" | "hasOlder" | "issuedAt" | "recoveries" | "keyCodecs">;
+interface PolicyWitness {
+  readonly name: string;
+  readonly key: NoteKey;
+  readonly url?: string;
+}
+interface ProofFacts extends Anchor, Recoveries, Confirmation, Support {
+  readonly map: string;
+  readonly key: Uint8Array;
+  readonly at: Moment | undefined;
+  readonly change: ProvenChange | undefined;
+  readonly older: TxId | undefined;
+  readonly next: {
+    readonly txId: TxId;
+    readonly time: number;
+  } | undefined;
+  readonly basis: Basis;
+  readonly user?: UserRecord | null;
+}
+interface ProofOptions extends Trust, KeyHistory$2 {
+  readonly reference?: Reference | undefined;
+  readonly onLeaf?: OnLeaf | undefined;
+}
+type ProofStep = {
+  readonly left: Uint8Array;
+} | {
+  readonly right: Uint8Array;
+};
+interface ProvenChange {
+  readonly txId: TxId;
+  readonly time: number;
+  readonly caller: string | undefined;
+  readonly map: string;
+  readonly key: Uint8Array;
+  readonly value: Uint8Array | undefined;
+  readonly codecs?: CodecForms;
+}
+type Quorum = PolicyWitness | {
+  readonly threshold: number;
+  readonly members: readonly Quorum[];
+};
+interface QuorumOptions {
+  readonly policy: WitnessPolicy;
+  readonly recent?: {
+    readonly now: number;
+    readonly ageMax: number;
+  };
+}
+declare const RECEIPT_BYTES_MAX = 131072;
+interface ReceiptCrypto {
+  sha256(bytes: Uint8Array): Promise<Uint8Array> | Uint8Array;
+  verify(key: VerifyingKey, hash: "SHA-256" | "SHA-384", message: Uint8Array, signature: Uint8Array): Promise<boolean> | boolean;
+}
+declare class ReceiptError extends Error {
+  readonly name = "ReceiptError";
+  readonly code: ReceiptErrorCode;
+  readonly steps: readonly ReceiptStep[];
+  constructor(code: ReceiptErrorCode, message: string, steps?: readonly ReceiptStep[]);
+}
+type ReceiptErrorCode = "too-large" | "malformed" | "bad-evidence" | "claims-mismatch" | "bad-certificate" | "bad-service-certificate" | "node-id-mismatch" | "bad-signature" | "not-endorsed" | "other-service" | "out-of-order" | "false-proof" | "other-record" | "other-question" | "other-viewer" | "below-level" | "cannot-check";
+interface ReceiptFacts {
+  readonly form: "json" | "cose";
+  readonly transactionId?: TxId;
+  readonly writeSetDigest?: Uint8Array;
+  readonly claimsDigest?: Uint8Array;
+  readonly leaf: Uint8Array;
+  readonly root: Uint8Array;
+  readonly nodeId?: string;
+  readonly signature?: {
+    readonly txId: TxId;
+    readonly issuer: string;
+    readonly subject: string;
+    readonly issuedAt: number;
+  };
+  readonly serviceKey: Uint8Array;
+  readonly serviceId: string;
+  readonly steps: readonly ReceiptStep[];
+}
+interface ReceiptStatement {
+  readonly root: Uint8Array;
+  readonly leaf?: Uint8Array;
+  readonly transactionId?: TxId;
+  readonly writeSetDigest?: Uint8Array;
+  readonly claimsDigest?: Uint8Array;
+  readonly signed?: {
+    readonly txId: TxId;
+    readonly keyId: string;
+  };
+}
+type ReceiptStep = {
+  readonly type: "evidence";
+  readonly text: string;
+  readonly digest: Uint8Array;
+} | {
+  readonly type: "claims";
+  readonly digest: Uint8Array;
+} | {
+  readonly type: "leaf";
+  readonly digest: Uint8Array;
+} | {
+  readonly type: "fold";
+  readonly side: "left" | "right";
+  readonly left: Uint8Array;
+  readonly right: Uint8Array;
+  readonly node: Uint8Array;
+} | {
+  readonly type: "signature";
+  readonly by: "node" | "service";
+  readonly root: Uint8Array;
+  readonly keyId: string;
+} | {
+  readonly type: "endorsement";
+  readonly keyId: string;
+  readonly issuerKeyId: string;
+};
+interface Recoveries {
+  readonly recoveries?: readonly Recovery[] | undefined;
+  readonly recoveriesBasis?: Basis | undefined;
+}
+interface Recovery {
+  readonly txId: TxId;
+  readonly from: number | undefined;
+  readonly to: number | undefined;
+  readonly basis: Basis;
+}
+interface Reference {
+  readonly type: "service" | "ledger";
+  key(question: {
+    map: string;
+    key: Uint8Array;
+    at: Moment;
+  }): Promise<KeyAnswer | NoAnswer>;
+  period(question: Pick<ExportFacts, "map" | "prefix" | "since" | "until">, onChanges: (changes: readonly ProvenChange[]) => void): Promise<PeriodAnswer | NoAnswer>;
+}
+type Required$2<T> = {
+  [Name in keyof T]: undefined extends T[Name] ? never : Name;
+}[keyof T];
+type RootOptions = QuorumOptions & {
+  readonly suite: {
+    sha256(...parts: readonly Uint8Array[]): LateHash;
+  };
+};
+declare const SALT_BYTES = 16;
+declare const STATE_FORMAT = "sealane/state/1";
+type Shown = string | {
+  readonly hex: string;
+};
+interface ShownEvent {
+  readonly at: string;
+  readonly what: string;
+  readonly source: string | undefined;
+  readonly table: string | undefined;
+  readonly who: string | undefined;
+  readonly login: string | undefined;
+  readonly role: string | undefined;
+  readonly key: string | undefined;
+  readonly lines: readonly string[];
+}
+interface SidePart extends Pick<Anchor, "root" | "rootTxId">, Pick<Confirmation, "confirmedBy" | "unconfirmed"> {
+  readonly isInLedger: boolean;
+}
+interface SignedCheckpoint extends LogCheckpoint {
+  readonly note: string;
+}
+type Span = readonly [
+  first: number,
+  last: number
+];
+interface Stamp {
+  readonly timeMs: number;
+  readonly accuracyMs?: number | undefined;
+  readonly authority: string;
+}
+type Standing = "current" | "confirmed" | "former";
+declare class StateCheck {
+  constructor(options: ProofOptions);
+  get cursor(): string | null | undefined;
+  get time(): number | undefined;
+  add(json: Uint8Array | string): Promise<readonly ProvenChange[]>;
+  end(): Promise<StateFacts>;
+}
+interface StateFacts extends Anchor, Recoveries, Confirmation, Support {
+  readonly map: string;
+  readonly prefix: Uint8Array;
+  readonly at: number;
+  readonly keys: number;
+  readonly older: number;
+  readonly mayOmitRecoveries?: true;
+  readonly basis: Basis;
+}
+type StatePage = TypeOf$2<typeof statePage> & WithCodecs;
+type Statement = Claim & {
+  readonly salt: Uint8Array;
+};
+type Struct<T> = Pick<T, Required$2<T>> & Partial<T>;
+interface SubtleLike<Key = unknown> {
+  digest(algorithm: string, data: Uint8Array<ArrayBuffer>): Promise<ArrayBuffer>;
+  importKey(format: "spki", data: Uint8Array<ArrayBuffer>, algorithm: {
+    name: string;
+    namedCurve: string;
+  }, extractable: boolean, usages: "verify"[]): Promise<Key>;
+  verify(algorithm: {
+    name: string;
+    hash: string;
+  }, key: Key, signature: Uint8Array<ArrayBuffer>, data: Uint8Array<ArrayBuffer>): Promise<boolean>;
+}
+interface Support {
+  readonly statement?: {
+    readonly txId: TxId;
+    readonly time: number;
+  };
+  readonly isSelfContained?: boolean;
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
+  readonly callers?: SidePart;
+}
+declare const TILE_WIDTH = 256;
+declare const TIMESTAMP_INDEX = "timestamps/index";
+declare const TOKEN_BYTES_MAX: number;
+type TileLevel = number | "entries";
+declare class TileReader {
+  constructor(source: LogSource, checkpoint: TreeHead);
+  inclusionProof(index: number): Promise<Uint8Array[]>;
+  consistencyProof(oldSize: number): Promise<Uint8Array[]>;
+  rootAt(size: number): Promise<Uint8Array>;
+  entry(index: number): Promise<Uint8Array>;
+  hashesAround(indexes: readonly number[]): Promise<Uint8Array[]>;
+}
+type TimedTransaction = TypeOf$2<typeof timed>;
+type TimestampCheck = (answer: Uint8Array, text: Uint8Array) => Stamp;
+interface TimestampOptions {
+  readonly authority: TimestampCheck;
+  readonly delayMsMax?: number | undefined;
+  readonly pauseMsMax?: number | undefined;
+}
+interface Token {
+  readonly madeAtMs: number;
+  readonly timeMs: number;
+  readonly nonce: Uint8Array | undefined;
+  readonly signer: $nodecrypto.X509Certificate;
+  readonly certificates: readonly $nodecrypto.X509Certificate[];
+}
+interface TreeHead {
+  readonly size: number;
+  readonly root: Uint8Array;
+}
+type Trust = Pick<VerifyReceiptOptions, "crypto" | "serviceCertificate">;
+type TypeOf$2<F> = F extends Field$2<infer T> ? T : never;
+declare const USERS_MAP = "public:sealane.gov.users";
+interface UserRecord {
+  readonly roles: readonly string[];
+  readonly credentials: readonly {
+    readonly type: string;
+    readonly digest: string;
+    readonly until?: number;
+  }[];
+  readonly txId: TxId;
+}
+type Valid<K extends Kind = Kind> = Extract<Finding$2, {
+  readonly kind: K;
+}> & Omit<Description, "isWhole" | "level"> & {
+  readonly level: Level;
+  readonly result: "proven" | "limited";
+  readonly witnessed: WitnessedCheckpoint | undefined;
+  readonly dated?: Dated;
+  readonly error?: undefined;
+};
+type Verdict$3<K extends Kind = Kind> = Valid<K> | Invalid;
+interface VerifyConsistencyOptions extends Trust {
+  readonly olderRoot?: Uint8Array | undefined;
+}
+interface VerifyOptions$2<K extends Kind = Kind> extends KeyHistory$2 {
+  readonly serviceCertificate?: string | Uint8Array | undefined;
+  readonly kinds?: readonly K[] | undefined;
+  readonly asked?: Asked | undefined;
+  readonly level?: Level | undefined;
+  readonly acceptedRecoveries?: readonly string[] | undefined;
+  readonly isKnownViewer?: ((viewer: string) => boolean) | undefined;
+  readonly witnesses?: (QuorumOptions & {
+    readonly log?: LogSource | undefined;
+  }) | undefined;
+  readonly timestamps?: TimestampOptions | undefined;
+  readonly reference?: Reference | undefined;
+  readonly claims?: Uint8Array | undefined;
+  readonly record?: Uint8Array | ((salt: Uint8Array) => Promise<Uint8Array>) | undefined;
+  readonly onRows?: ((rows: readonly AuditRow[], timeMs: number | undefined) => void | Promise<void>) | undefined;
+  readonly onProgress?: ((rows: number, timeMs: number | undefined) => void) | undefined;
+  readonly now?: number | undefined;
+  readonly crypto?: ReceiptCrypto | undefined;
+}
+interface VerifyReceiptOptions {
+  readonly crypto: ReceiptCrypto;
+  readonly serviceCertificate: string | Uint8Array;
+  readonly claims?: Uint8Array;
+}
+interface VerifyWitnessProofOptions extends VerifyReceiptOptions, QuorumOptions {
+}
+interface VerifyingKey {
+  readonly curve: "P-384" | "P-256";
+  readonly fieldBytes: number;
+  readonly hash: "SHA-384" | "SHA-256";
+  readonly spki: Uint8Array;
+}
+declare const WITNESS_PROOF_BYTES_MAX: number;
+type WithCodecs = {
+  readonly keyCodecs?: readonly KeyCodec[] | undefined;
+};
+declare class WitnessError extends CodedError<WitnessErrorCode> {
+  readonly name = "WitnessError";
+}
+type WitnessErrorCode = "malformed" | "bad-key" | "bad-policy" | "unknown-log" | "bad-signature" | "bad-tile" | "not-published" | "not-included" | "no-quorum" | "stale" | "bad-timestamp" | "fork" | "cut-off";
+interface WitnessPolicy {
+  readonly logs: readonly NoteKey[];
+  readonly witnesses: readonly PolicyWitness[];
+  readonly quorum: Quorum | "none";
+  readonly unsupported?: readonly string[];
+}
+interface WitnessedCheckpoint {
+  readonly checkpoint: LogCheckpoint;
+  readonly cosignatures: readonly {
+    readonly witness: string;
+    readonly time: number;
+  }[];
+  readonly quorumTime: number | undefined;
+  readonly unsupported?: readonly string[];
+}
+interface WitnessedFacts extends WitnessedCheckpoint {
+  readonly transactionId: TxId;
+  readonly receipt: ReceiptFacts;
+}
+declare function actorText({ who, login, role }: ShownEvent, quote: (name: string) => string): string;
+declare function addWitnesses(file: FileContent, log: LogSource, note: string, stamps?: readonly FileTimestamp[]): AsyncGenerator<string, void>;
+declare function anchorOf(given: Uint8Array | string): Pick<Anchor, "receipt" | "rootTxId"> | undefined;
+declare function anchoredPart(file: FileContent): Promise<Uint8Array | string>;
+declare function auditFileEnd(): string;
+declare function auditFilePage(json: string): string;
+declare function buildWitnessProof(receipt: Uint8Array | string, log: LogSource, options: VerifyReceiptOptions): Promise<string>;
+declare function bundleText({ salt: given, ...rest }: Omit<Bundle, "salt"> & {
+  readonly salt?: Uint8Array | string | undefined;
+}): string;
+declare function canonicalJson$2(value: unknown): string;
+declare function cellText(text: string): string;
+declare function changeBytes(previous: number, valueDigest: Uint8Array, key: Uint8Array): Uint8Array;
+declare function columnLines(row: ReadonlyMap<string, string>): string[];
+declare function columnsOf(text: string): ReadonlyMap<string, string> | undefined;
+declare function compareBytes(a: Uint8Array, b: Uint8Array): number;
+declare function confirmReceipt(receipt: Uint8Array | string, options: ConfirmReceiptOptions): Promise<ConfirmedReceipt>;
+declare function consistencyClimb(oldSize: number, size: number): Climb;
+declare function contentOf(value: Uint8Array): string | {
+  readonly base64: string;
+};
+declare function coseSignedBytes({ protectedBytes }: Pick<CoseSign1, "protectedBytes">, root: Uint8Array): Uint8Array;
+declare function cosign(signer: NoteSigner, note: string, time: number): string;
+declare function countAt(level: TileLevel, size: number): number;
+declare function counted(count: number, noun: string): string;
+declare function createSigner(role: KeyRole, name: string, seed: Uint8Array): NoteSigner;
+declare function decodeCoseSign1(bytes: Uint8Array): CoseSign1 | undefined;
+declare function decoded(bytes: Uint8Array, form?: CodecForm | null): Decoded;
+declare function decodedJson(bytes: Uint8Array, form?: CodecForm | null): string;
+declare function describeExport(facts: AuditFacts, checked?: Checked): Description;
+declare function describeProof(facts: ProofFacts, checked?: Checked): Description;
+declare function describeState(facts: StateFacts, checked?: Checked): Description;
+declare function emptyLogRoot(): Uint8Array;
+declare function eventText(layers: readonly string[]): string;
+declare const exportPage: Field$2<Struct<Members<{
+  transactions: Field$2<readonly Struct<Members<{
+    txId: Field$2<TxId>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    nonce: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    stamp: Field$2<Struct<Members<{
+      time: Field$2<number>;
+      caller: Field$2<Struct<Members<{
+        salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+      }>>>;
+      maps: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      }>>>;
+      previous: Field$2<number>;
+      changes: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        shown: Field$2<readonly Struct<Members<{
+          key: Field$2<Uint8Array<ArrayBufferLike>>;
+          value: Field$2<Struct<Members<{
+            salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          }>>>;
+          previous: Field$2<number>;
+        }>>[]>;
+      }>>>;
+      codecs: Field$2<Struct<Members<{
+        maps: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          first: Field$2<number>;
+          before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>>>;
+        previous: Field$2<number>;
+        changes: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          first: Field$2<number>;
+          before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>>>;
+        link: Field$2<number>;
+        salt: Field$2<Uint8Array<ArrayBufferLike>>;
+        record: Field$2<string>;
+      }>> | undefined>;
+    }>> | undefined>;
+  }>>[]>;
+  statement: Field$2<Struct<Members<{
+    txId: Field$2<TxId>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    time: Field$2<number>;
+    salt: Field$2<Uint8Array<ArrayBufferLike>>;
+    text: Field$2<string>;
+  }>> | undefined>;
+  root: Field$2<Struct<Members<{
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    receipt: Field$2<string>;
+    txId: Field$2<TxId | undefined>;
+  }>> | undefined>;
+  recoveries: Field$2<Struct<Members<{
+    shown: Field$2<readonly Struct<Members<{
+      txId: Field$2<TxId>;
+      before: Field$2<Struct<Members<{
+        txId: Field$2<TxId>;
+        hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        time: Field$2<number>;
+        callerDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        mapCount: Field$2<number>;
+        mapsRoot: Field$2<Uint8Array<ArrayBufferLike>>;
+      }>> | undefined>;
+      entry: Field$2<Struct<Members<{
+        txId: Field$2<TxId>;
+        hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        nonce: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        stamp: Field$2<Struct<Members<{
+          time: Field$2<number>;
+          caller: Field$2<Struct<Members<{
+            salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          }>>>;
+          maps: Field$2<Struct<Members<{
+            count: Field$2<number>;
+            first: Field$2<number>;
+            before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          }>>>;
+          previous: Field$2<number>;
+          changes: Field$2<Struct<Members<{
+            count: Field$2<number>;
+            first: Field$2<number>;
+            before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            shown: Field$2<readonly Struct<Members<{
+              key: Field$2<Uint8Array<ArrayBufferLike>>;
+              value: Field$2<Struct<Members<{
+                salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+                is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+                digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+              }>>>;
+              previous: Field$2<number>;
+            }>>[]>;
+          }>>>;
+          codecs: Field$2<Struct<Members<{
+            maps: Field$2<Struct<Members<{
+              count: Field$2<number>;
+              first: Field$2<number>;
+              before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+              after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            }>>>;
+            previous: Field$2<number>;
+            changes: Field$2<Struct<Members<{
+              count: Field$2<number>;
+              first: Field$2<number>;
+              before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+              after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            }>>>;
+            link: Field$2<number>;
+            salt: Field$2<Uint8Array<ArrayBufferLike>>;
+            record: Field$2<string>;
+          }>> | undefined>;
+        }>> | undefined>;
+      }>> | undefined>;
+    }>>[]>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+  }>> | undefined>;
+  issuedAt: Field$2<number>;
+  last: Field$2<TxId>;
+  service: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  signature: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  format: Field$2<string>;
+  map: Field$2<string>;
+  prefix: Field$2<Uint8Array<ArrayBufferLike>>;
+  since: Field$2<number>;
+  until: Field$2<number>;
+  hasOlder: Field$2<true | undefined>;
+  cursor: Field$2<string | undefined>;
+  next: Field$2<string | undefined>;
+}>>>;
+declare function firstLine(serviceCertificate: string, { version, checkpoint, timestamps, title, issuer, }?: {
+  readonly version?: 1 | 2 | undefined;
+} & Omit<AuditFileHead, "viewer" | "serviceCertificate">): string;
+declare function foldPath<Node>(join: Join<Node | Uint8Array>, start: Node | Uint8Array, path: readonly ProofStep[]): Node | Uint8Array;
+declare function formatKey(key: NoteKey): string;
+declare function formatSigner({ key, seed }: NoteSigner): string;
+declare function headBytes(time: number, mapCount: number, callerDigest: Uint8Array, mapsRoot: Uint8Array): Uint8Array;
+declare const hidden: Field$2<Struct<Members<{
+  salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+}>>>;
+declare function hiddenBytes(salt: Uint8Array, content: Uint8Array | undefined): Uint8Array;
+declare function identify(file: Uint8Array | string): Evidence | undefined;
+declare function identitiesBytes(service: string, former: readonly FormerIdentity[]): Uint8Array;
+declare function inclusionClimb(index: number, size: number): Climb;
+declare function isAuditFile(firstBytes: Uint8Array): boolean;
+declare function isConsistencyReceipt(given: Uint8Array | string): boolean;
+declare function isConsistent(older: TreeHead, newer: TreeHead, proof: readonly Uint8Array[]): boolean;
+declare function isOtherSigner(error: unknown): error is ReceiptError;
+declare function isProof(given: Uint8Array | string): boolean;
+declare function iso(timeMs: number): string;
+declare const keyProof: Field$2<Struct<Members<{
+  transactions: Field$2<readonly Struct<Members<{
+    txId: Field$2<TxId>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    nonce: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    stamp: Field$2<Struct<Members<{
+      time: Field$2<number>;
+      caller: Field$2<Struct<Members<{
+        salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+      }>>>;
+      maps: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      }>>>;
+      previous: Field$2<number>;
+      changes: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        shown: Field$2<readonly Struct<Members<{
+          key: Field$2<Uint8Array<ArrayBufferLike>>;
+          value: Field$2<Struct<Members<{
+            salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          }>>>;
+          previous: Field$2<number>;
+        }>>[]>;
+      }>>>;
+      codecs: Field$2<Struct<Members<{
+        maps: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          first: Field$2<number>;
+          before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>>>;
+        previous: Field$2<number>;
+        changes: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          first: Field$2<number>;
+          before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>>>;
+        link: Field$2<number>;
+        salt: Field$2<Uint8Array<ArrayBufferLike>>;
+        record: Field$2<string>;
+      }>> | undefined>;
+    }>> | undefined>;
+  }>>[]>;
+  statement: Field$2<Struct<Members<{
+    txId: Field$2<TxId>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    time: Field$2<number>;
+    salt: Field$2<Uint8Array<ArrayBufferLike>>;
+    text: Field$2<string>;
+  }>> | undefined>;
+  root: Field$2<Struct<Members<{
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    receipt: Field$2<string>;
+    txId: Field$2<TxId | undefined>;
+  }>> | undefined>;
+  recoveries: Field$2<Struct<Members<{
+    shown: Field$2<readonly Struct<Members<{
+      txId: Field$2<TxId>;
+      before: Field$2<Struct<Members<{
+        txId: Field$2<TxId>;
+        hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        time: Field$2<number>;
+        callerDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        mapCount: Field$2<number>;
+        mapsRoot: Field$2<Uint8Array<ArrayBufferLike>>;
+      }>> | undefined>;
+      entry: Field$2<Struct<Members<{
+        txId: Field$2<TxId>;
+        hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        nonce: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        stamp: Field$2<Struct<Members<{
+          time: Field$2<number>;
+          caller: Field$2<Struct<Members<{
+            salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          }>>>;
+          maps: Field$2<Struct<Members<{
+            count: Field$2<number>;
+            first: Field$2<number>;
+            before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          }>>>;
+          previous: Field$2<number>;
+          changes: Field$2<Struct<Members<{
+            count: Field$2<number>;
+            first: Field$2<number>;
+            before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            shown: Field$2<readonly Struct<Members<{
+              key: Field$2<Uint8Array<ArrayBufferLike>>;
+              value: Field$2<Struct<Members<{
+                salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+                is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+                digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+              }>>>;
+              previous: Field$2<number>;
+            }>>[]>;
+          }>>>;
+          codecs: Field$2<Struct<Members<{
+            maps: Field$2<Struct<Members<{
+              count: Field$2<number>;
+              first: Field$2<number>;
+              before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+              after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            }>>>;
+            previous: Field$2<number>;
+            changes: Field$2<Struct<Members<{
+              count: Field$2<number>;
+              first: Field$2<number>;
+              before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+              after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            }>>>;
+            link: Field$2<number>;
+            salt: Field$2<Uint8Array<ArrayBufferLike>>;
+            record: Field$2<string>;
+          }>> | undefined>;
+        }>> | undefined>;
+      }>> | undefined>;
+    }>>[]>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+  }>> | undefined>;
+  issuedAt: Field$2<number>;
+  last: Field$2<TxId>;
+  service: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  signature: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  format: Field$2<string>;
+  map: Field$2<string>;
+  key: Field$2<Uint8Array<ArrayBufferLike>>;
+  at: Field$2<Moment | undefined>;
+}>>>;
+declare function keyText(key: string | undefined): string | undefined;
+declare function lastSeqnoOf(file: FileContent): Promise<number>;
+declare function ledgerJoin(suite: {
+  sha256(bytes: Uint8Array): Uint8Array;
+}): Join<Uint8Array>;
+declare function linesOf(pieces: AsyncIterable<string> | Iterable<string>): AsyncGenerator<string, void>;
+declare function listTimestamps(log: LogSource): Promise<Listed[]>;
+declare function logJoin(left: Uint8Array, right: Uint8Array): Uint8Array;
+declare function logLeaf(entry: Uint8Array): Uint8Array;
+declare function mapBytes(previous: number, count: number, changesRoot: Uint8Array, name: Uint8Array): Uint8Array;
+declare function membersIn(given: Uint8Array | string): Readonly<Record<string, unknown>>;
+declare function nameText(name: string): string;
+declare function openCheckpoint(note: string, logs: readonly NoteKey[]): SignedCheckpoint;
+declare function parseCheckpoint(note: string): LogCheckpoint;
+declare function parseKey(role: KeyRole, text: string): NoteKey;
+declare function parsePolicy$2(text: string): WitnessPolicy;
+declare function parseSigner(role: KeyRole, text: string): NoteSigner;
+declare function parseStatement(given: string): Statement;
+declare function putU32(bytes: Uint8Array, offset: number, value: number): void;
+declare function quorumTime({ quorum }: WitnessPolicy, cosignatures: readonly Cosignature[]): number | undefined;
+declare function quoted(text: string): string;
+declare function rawMembers(json?: string): Map<string, string>;
+declare function readAuditLines(chunks: AsyncIterable<Uint8Array>, onHead?: (head: AuditFileHead) => void): AsyncGenerator<string, void>;
+declare function readBatch(value: Uint8Array | undefined): {
+  first: number;
+  digests: readonly string[];
+};
+declare function readCertificate$2(lines: AsyncIterator<string>): Promise<string>;
+declare function readErased(value: Uint8Array | undefined): readonly number[];
+declare function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<AuditFileHead, "viewer">>;
+declare function readHash(text: string | undefined, what: string): Uint8Array;
+declare function readNote(log: LogSource): Promise<string>;
+declare function readNumber(text: string | undefined, what: string): number;
+declare function readTile(source: LogSource, size: number, level: TileLevel, index: number): Promise<Uint8Array[]>;
+declare function readTimestamp(answer: Uint8Array, text: Uint8Array, policy?: string): Token;
+declare const recovery: Field$2<Struct<Members<{
+  txId: Field$2<TxId>;
+  before: Field$2<Struct<Members<{
+    txId: Field$2<TxId>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    time: Field$2<number>;
+    callerDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    mapCount: Field$2<number>;
+    mapsRoot: Field$2<Uint8Array<ArrayBufferLike>>;
+  }>> | undefined>;
+  entry: Field$2<Struct<Members<{
+    txId: Field$2<TxId>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    nonce: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    stamp: Field$2<Struct<Members<{
+      time: Field$2<number>;
+      caller: Field$2<Struct<Members<{
+        salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+      }>>>;
+      maps: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      }>>>;
+      previous: Field$2<number>;
+      changes: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        shown: Field$2<readonly Struct<Members<{
+          key: Field$2<Uint8Array<ArrayBufferLike>>;
+          value: Field$2<Struct<Members<{
+            salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          }>>>;
+          previous: Field$2<number>;
+        }>>[]>;
+      }>>>;
+      codecs: Field$2<Struct<Members<{
+        maps: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          first: Field$2<number>;
+          before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>>>;
+        previous: Field$2<number>;
+        changes: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          first: Field$2<number>;
+          before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>>>;
+        link: Field$2<number>;
+        salt: Field$2<Uint8Array<ArrayBufferLike>>;
+        record: Field$2<string>;
+      }>> | undefined>;
+    }>> | undefined>;
+  }>> | undefined>;
+}>>>;
+declare function requireBeforeEnd(txId: TxId, { id, last, endedBy }: FormerIdentity): void;
+declare function rootOf<Node>(join: Join<Node>, nodes: readonly Node[], start?: number, end?: number): Node;
+declare function showEvent(text: string): ShownEvent;
+declare function shownBytes(bytes: Uint8Array): Shown;
+declare function signCheckpoint(signer: NoteSigner, { size, root }: Omit<LogCheckpoint, "origin">): string;
+declare function splitAtNote(text: string): {
+  readonly lines: string[];
+  readonly note: string;
+};
+declare function stateDigestBytes(previous: Uint8Array, seqno: number, key: Uint8Array): Uint8Array;
+declare const statePage: Field$2<Struct<Members<{
+  statement: Field$2<Struct<Members<{
+    txId: Field$2<TxId>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    time: Field$2<number>;
+    salt: Field$2<Uint8Array<ArrayBufferLike>>;
+    text: Field$2<string>;
+  }>> | undefined>;
+  root: Field$2<Struct<Members<{
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    receipt: Field$2<string>;
+    txId: Field$2<TxId | undefined>;
+  }>> | undefined>;
+  recoveries: Field$2<Struct<Members<{
+    shown: Field$2<readonly Struct<Members<{
+      txId: Field$2<TxId>;
+      before: Field$2<Struct<Members<{
+        txId: Field$2<TxId>;
+        hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        time: Field$2<number>;
+        callerDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        mapCount: Field$2<number>;
+        mapsRoot: Field$2<Uint8Array<ArrayBufferLike>>;
+      }>> | undefined>;
+      entry: Field$2<Struct<Members<{
+        txId: Field$2<TxId>;
+        hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+        claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        nonce: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        stamp: Field$2<Struct<Members<{
+          time: Field$2<number>;
+          caller: Field$2<Struct<Members<{
+            salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          }>>>;
+          maps: Field$2<Struct<Members<{
+            count: Field$2<number>;
+            first: Field$2<number>;
+            before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          }>>>;
+          previous: Field$2<number>;
+          changes: Field$2<Struct<Members<{
+            count: Field$2<number>;
+            first: Field$2<number>;
+            before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            shown: Field$2<readonly Struct<Members<{
+              key: Field$2<Uint8Array<ArrayBufferLike>>;
+              value: Field$2<Struct<Members<{
+                salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+                is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+                digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+              }>>>;
+              previous: Field$2<number>;
+            }>>[]>;
+          }>>>;
+          codecs: Field$2<Struct<Members<{
+            maps: Field$2<Struct<Members<{
+              count: Field$2<number>;
+              first: Field$2<number>;
+              before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+              after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            }>>>;
+            previous: Field$2<number>;
+            changes: Field$2<Struct<Members<{
+              count: Field$2<number>;
+              first: Field$2<number>;
+              before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+              after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+            }>>>;
+            link: Field$2<number>;
+            salt: Field$2<Uint8Array<ArrayBufferLike>>;
+            record: Field$2<string>;
+          }>> | undefined>;
+        }>> | undefined>;
+      }>> | undefined>;
+    }>>[]>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+  }>> | undefined>;
+  issuedAt: Field$2<number>;
+  last: Field$2<TxId>;
+  service: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  signature: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  format: Field$2<string>;
+  map: Field$2<string>;
+  prefix: Field$2<Uint8Array<ArrayBufferLike>>;
+  at: Field$2<number>;
+  cursor: Field$2<string | undefined>;
+  next: Field$2<string | undefined>;
+  transactions: Field$2<readonly Struct<Members<{
+    txId: Field$2<TxId>;
+    hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+    claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    nonce: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    stamp: Field$2<Struct<Members<{
+      time: Field$2<number>;
+      caller: Field$2<Struct<Members<{
+        salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+      }>>>;
+      maps: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      }>>>;
+      previous: Field$2<number>;
+      changes: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        shown: Field$2<readonly Struct<Members<{
+          key: Field$2<Uint8Array<ArrayBufferLike>>;
+          value: Field$2<Struct<Members<{
+            salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+            digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          }>>>;
+          previous: Field$2<number>;
+          gap: Field$2<Struct<Members<{
+            count: Field$2<number>;
+            hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          }>> | undefined>;
+        }>>[]>;
+      }>>>;
+      codecs: Field$2<Struct<Members<{
+        maps: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          first: Field$2<number>;
+          before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>>>;
+        previous: Field$2<number>;
+        changes: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          first: Field$2<number>;
+          before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+          after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>>>;
+        link: Field$2<number>;
+        salt: Field$2<Uint8Array<ArrayBufferLike>>;
+        record: Field$2<string>;
+      }>> | undefined>;
+    }>> | undefined>;
+  }>>[]>;
+}>>>;
+declare const stateTransaction: Field$2<Struct<Members<{
+  txId: Field$2<TxId>;
+  hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+  writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+  claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  nonce: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  stamp: Field$2<Struct<Members<{
+    time: Field$2<number>;
+    caller: Field$2<Struct<Members<{
+      salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+      is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+      digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+    }>>>;
+    maps: Field$2<Struct<Members<{
+      count: Field$2<number>;
+      first: Field$2<number>;
+      before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+    }>>>;
+    previous: Field$2<number>;
+    changes: Field$2<Struct<Members<{
+      count: Field$2<number>;
+      first: Field$2<number>;
+      before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      shown: Field$2<readonly Struct<Members<{
+        key: Field$2<Uint8Array<ArrayBufferLike>>;
+        value: Field$2<Struct<Members<{
+          salt: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          is: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+          digest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+        }>>>;
+        previous: Field$2<number>;
+        gap: Field$2<Struct<Members<{
+          count: Field$2<number>;
+          hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        }>> | undefined>;
+      }>>[]>;
+    }>>>;
+    codecs: Field$2<Struct<Members<{
+      maps: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      }>>>;
+      previous: Field$2<number>;
+      changes: Field$2<Struct<Members<{
+        count: Field$2<number>;
+        first: Field$2<number>;
+        before: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+        after: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+      }>>>;
+      link: Field$2<number>;
+      salt: Field$2<Uint8Array<ArrayBufferLike>>;
+      record: Field$2<string>;
+    }>> | undefined>;
+  }>> | undefined>;
+}>>>;
+declare const statement: Field$2<Struct<Members<{
+  txId: Field$2<TxId>;
+  hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+  writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+  claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  time: Field$2<number>;
+  salt: Field$2<Uint8Array<ArrayBufferLike>>;
+  text: Field$2<string>;
+}>>>;
+declare function statementCaller(given: string): string;
+declare function statementOf(receipt: Uint8Array | string, { crypto, claims }: Pick<VerifyReceiptOptions, "crypto" | "claims">): Promise<ReceiptStatement>;
+declare function statementText(statement: Statement): string;
+declare function subtreesOf(start: number, end: number): LeafRange[];
+declare function suiteCrypto(suite: Pick<CryptoSuite, "sha256" | "importPublicKey" | "verify">): ReceiptCrypto;
+declare function tilePath(level: TileLevel, index: number, width?: number): string;
+declare function tilesDoNotFit(): WitnessError;
+declare const timed: Field$2<Struct<Members<{
+  txId: Field$2<TxId>;
+  hashes: Field$2<readonly Uint8Array<ArrayBufferLike>[]>;
+  writeSetDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+  claimsDigest: Field$2<Uint8Array<ArrayBufferLike> | undefined>;
+  time: Field$2<number>;
+  callerDigest: Field$2<Uint8Array<ArrayBufferLike>>;
+  mapCount: Field$2<number>;
+  mapsRoot: Field$2<Uint8Array<ArrayBufferLike>>;
+}>>>;
+declare function timestampAuthority(trusted: Uint8Array | string): TimestampCheck;
+declare function timestampName(size: number, authority: number): string;
+declare function timestampRequest(text: Uint8Array, nonce: Uint8Array, policy?: string): Uint8Array;
+declare function timestampsFor(file: FileContent, log: LogSource, note: string): Promise<FileTimestamp[]>;
+declare function unsignedText(page: Page): string;
+declare function userFields(user: UserRecord | null): Field[];
+declare function verify<K extends Kind = Kind>(file: FileContent, options: VerifyOptions$2<K>): Promise<Verdict$3<K>>;
+declare function verifyConsistencyReceipt(receipt: Uint8Array | string, options: VerifyConsistencyOptions): Promise<ConsistencyFacts>;
+declare function verifyCosignatures(note: string, witnesses: readonly NoteKey[]): Cosignature[];
+declare function verifyIdentities(chain: Uint8Array | string, trust: Trust): Promise<readonly FormerIdentity[]>;
+declare function verifyProof(proof: Uint8Array | string, options: ProofOptions): Promise<ProofFacts>;
+declare function verifyQuorum(note: string, { policy, recent }: QuorumOptions): WitnessedCheckpoint;
+declare function verifyReceipt(receipt: Uint8Array | string, options: VerifyReceiptOptions): Promise<ReceiptFacts>;
+declare function verifyWitnessProof(proof: string, options: VerifyWitnessProofOptions): Promise<WitnessedFacts>;
+declare function verifyWitnessedRoot(root: LedgerRoot, log: LogSource, options: RootOptions): Promise<WitnessedCheckpoint>;
+declare function visibleText(text: string): string;
+declare function webCrypto<Key>(subtle: SubtleLike<Key>): ReceiptCrypto;
+declare function writePage(page: Page, sign: (bytes: Uint8Array) => Uint8Array): string;
+
+// packages/wire
+interface Address {
+  readonly host: string;
+  readonly port: number;
+}
+interface AppendEntries {
+  readonly type: "append-entries";
+  readonly seqno: Seqno;
+  readonly prevSeqno: Seqno;
+  readonly view: View;
+  readonly prevView: View;
+  readonly commitSeqno: Seqno;
+  readonly viewOfSeqno: View;
+  readonly round?: number;
+}
+interface AppendEntriesResponse {
+  readonly type: "append-entries-response";
+  readonly view: View;
+  readonly lastSeqno: Seqno;
+  readonly success: boolean;
+  readonly round?: number;
+}
+interface ApplicationTypes<Endpoints = Readonly<Record<string, EndpointTypes>>> {
+  readonly types?: Endpoints;
+}
+type AttestationState = TypeOf<typeof AttestationState$2>;
+declare const AttestationState$2: Shape<{
+  readonly firmware: readonly {
+    readonly cpuid: string;
+    readonly tcb: string;
+  }[];
+  readonly format: "AMD_SEV_SNP_v1" | "Insecure_Virtual";
+  readonly hostData: readonly string[];
+  readonly measurements: readonly string[];
+  readonly nodes: readonly {
+    readonly chipId?: string;
+    readonly cpuid?: string;
+    readonly hostData: string;
+    readonly id: string & import("zod").$brand<"NodeId">;
+    readonly measurement: string;
+    readonly tcb?: string;
+  }[];
+  readonly returns: boolean;
+}>;
+declare const BALLOT_MS: number;
+declare const BATCH_RECORDS_MAX = 1000;
+interface BackoffRange {
+  readonly minMs: number;
+  readonly maxMs: number;
+}
+type Ballot = TypeOf<typeof Ballot$2>;
+declare const Ballot$2: Shape<{
+  readonly action: {
+    readonly encryptionKey?: string;
+    readonly publicKey: string;
+    readonly replaces?: string;
+    readonly type: "add-member";
+  } | {
+    readonly rule: string;
+    readonly type: "allow";
+  } | {
+    readonly rule: string;
+    readonly type: "disallow";
+  } | {
+    readonly memberId: string;
+    readonly name: string;
+    readonly type: "name-member";
+  } | {
+    readonly memberId: string;
+    readonly type: "remove-member";
+  } | {
+    readonly nodeId: string & import("zod").$brand<"NodeId">;
+    readonly type: "remove-node";
+  } | {
+    readonly type: "remove-user";
+    readonly userId: string;
+  } | {
+    readonly current: number & import("zod").$brand<"Seqno">;
+    readonly type: "rotate-ledger-secret";
+  } | {
+    readonly current: string;
+    readonly type: "rotate-service-key";
+  } | {
+    readonly threshold: number;
+    readonly type: "set-recovery-threshold";
+  } | {
+    readonly type: "set-user";
+    readonly user: {
+      readonly credentials: readonly {
+        readonly digest: string;
+        readonly type: "api-key" | "certificate";
+        readonly until?: number;
+      }[];
+      readonly roles: readonly string[];
+    };
+    readonly userId: string;
+  } | {
+    readonly nodeId: string & import("zod").$brand<"NodeId">;
+    readonly type: "transfer-primary";
+    readonly view: number & import("zod").$brand<"View">;
+  } | {
+    readonly host: string;
+    readonly nodeId: string & import("zod").$brand<"NodeId">;
+    readonly type: "trust-node";
+  } | {
+    readonly host: string;
+    readonly nodeId: string & import("zod").$brand<"NodeId">;
+    readonly type: "trust-spare";
+  };
+  readonly memberId: string;
+  readonly signature: string;
+  readonly signedAtMs: number;
+  readonly withdrawn?: true;
+}>;
+type BallotAnswer = TypeOf<typeof BallotAnswer$2>;
+declare const BallotAnswer$2: Shape<{
+  readonly status: "accepted" | "open" | "withdrawn";
+  readonly txId: string;
+}>;
+type BatchAnswer = TypeOf<typeof BatchAnswer$2>;
+declare const BatchAnswer$2: Shape<{
+  readonly results: readonly ({
+    readonly result: "absent";
+  } | {
+    readonly result: "conflict";
+  } | {
+    readonly result: "unchanged";
+    readonly txId: string;
+  } | {
+    readonly result: "written";
+  })[];
+  readonly status: "committed" | "pending";
+  readonly txId: string;
+}>;
+type BatchResult = TypeOf<typeof BatchResult$2>;
+declare const BatchResult$2: Shape<{
+  readonly result: "absent";
+} | {
+  readonly result: "conflict";
+} | {
+  readonly result: "unchanged";
+  readonly txId: string;
+} | {
+  readonly result: "written";
+}>;
+type Binding = TypeOf<typeof Binding$2>;
+declare const Binding$2: Shape<{
+  readonly bindTo: number;
+} & Readonly<Record<string, unknown>>>;
+declare const CALL_HEADERS_BYTES_MAX: number;
+declare const CALL_ID = "call-id";
+declare const CALL_PATH_BYTES_MAX: number;
+declare const CERTIFICATE_BYTES_MAX$2: number;
+declare const CODECS_MAP = "sealane:codecs";
+interface Call$2 {
+  readonly id: number;
+  readonly method: string;
+  readonly path: string;
+  readonly headers: Headers$2;
+  readonly body: Uint8Array;
+}
+interface ChannelConfirm extends RecordTrailer {
+  readonly kind: "confirm";
+  readonly handshakeId: Uint8Array;
+  readonly header: Uint8Array;
+}
+interface ChannelFinal extends Signed {
+  readonly kind: "final";
+  readonly handshakeId: Uint8Array;
+  readonly kemCiphertext?: Uint8Array | undefined;
+}
+interface ChannelFinalV1 {
+  readonly kind: "final";
+  readonly signature: Uint8Array;
+}
+interface ChannelInit extends ChannelInitFields, Signed {
+  readonly kind: "init";
+}
+interface ChannelInitFields {
+  readonly initiator: NodeId;
+  readonly responder: NodeId;
+  readonly nonce: Uint8Array;
+  readonly share: Uint8Array;
+  readonly certificate: Uint8Array;
+}
+interface ChannelInitV1 {
+  readonly kind: "init";
+  readonly share: Uint8Array;
+  readonly signature: Uint8Array;
+  readonly certificate: Uint8Array;
+  readonly salt: Uint8Array;
+}
+interface ChannelResponse extends ChannelResponseFields, Signed {
+  readonly kind: "response";
+}
+interface ChannelResponseFields {
+  readonly handshakeId: Uint8Array;
+  readonly nonce: Uint8Array;
+  readonly share: Uint8Array;
+  readonly kemKey?: Uint8Array | undefined;
+  readonly certificate: Uint8Array;
+}
+interface ChannelResponseV1 {
+  readonly kind: "response";
+  readonly share: Uint8Array;
+  readonly signature: Uint8Array;
+  readonly certificate: Uint8Array;
+}
+type ChannelState = TypeOf<typeof ChannelState$2>;
+declare const ChannelState$2: Shape<{
+  readonly exchanges: number;
+  readonly keyAgeMs: number | null;
+  readonly lastError: string | null;
+  readonly open: boolean;
+  readonly peer: string & import("zod").$brand<"NodeId">;
+  readonly received: number;
+  readonly recordsLeft: number;
+  readonly sent: number;
+  readonly state: "ESTABLISHED" | "INACTIVE" | "INITIATED" | "WAITING_FOR_FINAL";
+  readonly version: 1 | 2 | 3;
+}>;
+type ClientMessage = {
+  readonly type: "calls";
+  readonly calls: readonly Call$2[];
+} | {
+  readonly type: "cancel";
+  readonly ids: readonly number[];
+} | {
+  readonly type: "taken";
+  readonly ids: readonly number[];
+};
+type CodecForm = (typeof NAMES)[number] | readonly (CodecForm | null)[];
+interface CodecForms {
+  readonly key?: CodecForm | undefined;
+  readonly value?: CodecForm | undefined;
+}
+interface CodecRecord extends CodecForms {
+  readonly removed?: CodecForm | undefined;
+}
+declare class CodedError<Code extends string> extends Error {
+  readonly code: Code;
+  constructor(code: Code, message: string, options?: ErrorOptions);
+}
+interface ConsensusLayoutOptions extends LayoutOptions {
+  readonly votes?: "field" | "kinds";
+}
+type ConsensusMessage = AppendEntries | AppendEntriesResponse | RequestVote | RequestVoteResponse | ProposeRequestVote;
+interface Consortium {
+  readonly members: ReadonlyMap<string, boolean>;
+  readonly recoveryThreshold: number | undefined;
+}
+type Credential$2 = TypeOf<typeof Credential$3>;
+declare const Credential$3: Shape<{
+  readonly digest: string;
+  readonly type: "api-key" | "certificate";
+  readonly until?: number;
+}>;
+declare class CsvCells {
+  guarded: number;
+  escaped: number;
+  text(text: string): string;
+  json(json: string): string;
+}
+declare class Decimal {
+  readonly text: string;
+  constructor(text: string);
+  toString(): string;
+  toJSON(): string | number | bigint | Decimal;
+  valueOf(): number;
+}
+interface DecodedConsensus {
+  readonly message: ConsensusMessage;
+  readonly entriesDigest?: Uint8Array;
+}
+type DiskState = TypeOf<typeof DiskState$2>;
+declare const DiskState$2: Shape<"full" | "low" | "ok">;
+declare const ELECTION_PRE_VOTE = 0;
+declare const ELECTION_REGULAR = 1;
+declare const ENTRIES_DIGEST_BYTES = 32;
+declare const ERROR_CODES: readonly [
+  "undecided",
+  "no-quorum",
+  "no-primary",
+  "not-found",
+  "not-held",
+  "startup-seqno-old",
+  "malformed",
+  "too-large",
+  "overloaded",
+  "timeout",
+  "not-trusted",
+  "unauthenticated",
+  "forbidden",
+  "conflict",
+  "lost",
+  "internal",
+  "method-not-allowed",
+  "stopping",
+  "retired"
+];
+declare const ERROR_MESSAGE_CHARS_MAX = 1000;
+type ElectionType = typeof ELECTION_PRE_VOTE | typeof ELECTION_REGULAR;
+interface EndpointTypes {
+  readonly params: unknown;
+  readonly query: unknown;
+  readonly body: unknown;
+  readonly reply: unknown;
+}
+type EndpointsOf<App> = App extends ApplicationTypes<infer Endpoints> ? Endpoints : never;
+type EntriesPage = TypeOf<typeof EntriesPage$2>;
+declare const EntriesPage$2: Shape<{
+  readonly entries: readonly {
+    readonly bytes: number;
+    readonly claimsDigest: string | null;
+    readonly position?: string;
+    readonly privateBytes: number;
+    readonly privateMaps: readonly {
+      readonly name: string;
+      readonly removes: readonly Uint8Array<ArrayBufferLike>[];
+      readonly writes: readonly (readonly [
+        key: Uint8Array<ArrayBufferLike>,
+        value: Uint8Array<ArrayBufferLike>
+      ])[];
+    }[];
+    readonly publicMaps: readonly {
+      readonly name: string;
+      readonly removes: readonly Uint8Array<ArrayBufferLike>[];
+      readonly writes: readonly (readonly [
+        key: Uint8Array<ArrayBufferLike>,
+        value: Uint8Array<ArrayBufferLike>
+      ])[];
+    }[];
+    readonly signature: {
+      readonly node: string & import("zod").$brand<"NodeId">;
+      readonly root: string;
+    } | null;
+    readonly txId: string;
+    readonly writeSetDigest: string;
+  }[];
+  readonly from: number & import("zod").$brand<"Seqno">;
+  readonly next: (number & import("zod").$brand<"Seqno">) | null;
+  readonly position?: string;
+  readonly recoveredAfter?: string;
+  readonly to: number & import("zod").$brand<"Seqno">;
+}>;
+type ErrorAnswer = TypeOf<typeof ErrorAnswer$2>;
+declare const ErrorAnswer$2: Shape<{
+  readonly error: {
+    readonly code: "conflict" | "forbidden" | "internal" | "lost" | "malformed" | "method-not-allowed" | "no-primary" | "no-quorum" | "not-found" | "not-held" | "not-trusted" | "overloaded" | "retired" | "startup-seqno-old" | "stopping" | "timeout" | "too-large" | "unauthenticated" | "undecided";
+    readonly message: string;
+    readonly retryable: boolean;
+    readonly txId?: string;
+  };
+}>;
+type ErrorCode = (typeof ERROR_CODES)[number];
+declare const FORWARDED_HEADER_BYTES = 17;
+declare const FORWARDED_PATH_BYTES_MAX: number;
+declare const FRAME_CHANNEL = 0;
+declare const FRAME_CONSENSUS = 1;
+declare const FRAME_FORWARDED = 2;
+declare const FRAME_HEADER_BYTES = 84;
+type ForwardedHeader = {
+  readonly type: "command";
+  readonly commandId: number;
+  readonly view: View;
+} | {
+  readonly type: "response";
+  readonly commandId: number;
+  readonly terminateSession: boolean;
+};
+interface ForwardedHeader$2 {
+  readonly type: "calls" | "replies";
+  readonly view: View;
+}
+interface ForwardedRequest {
+  readonly sessionId: number;
+  readonly callerCertificate?: Uint8Array;
+  readonly method: string;
+  readonly path: string;
+  readonly body: Uint8Array;
+}
+interface ForwardedResponse {
+  readonly sessionId: number;
+  readonly status: number;
+  readonly body: Uint8Array;
+}
+interface FrameHead {
+  readonly type: FrameType;
+  readonly sender: NodeId;
+  readonly payloadOffset: number;
+  readonly frameEnd: number;
+}
+type FrameType = typeof FRAME_CHANNEL | typeof FRAME_CONSENSUS | typeof FRAME_FORWARDED;
+declare const GATHERED_CALLS_MAX = 256;
+declare const GATHERED_PATH = "/tx";
+interface GatheredAnswer {
+  readonly outcomes: readonly GatheredOutcome[];
+  readonly calls: readonly number[];
+}
+interface GatheredCall {
+  readonly method: string;
+  readonly path: string;
+  readonly body: Uint8Array;
+}
+type GatheredOutcome = readonly [
+  status: number,
+  text: string,
+  lacksTxId: boolean
+];
+type GivenShare = TypeOf<typeof GivenShare$2>;
+declare const GivenShare$2: Shape<{
+  readonly publicKey: string;
+  readonly share: string;
+  readonly signature: string;
+}>;
+type GovernanceAction = TypeOf<typeof GovernanceAction$2>;
+declare const GovernanceAction$2: Shape<{
+  readonly encryptionKey?: string;
+  readonly publicKey: string;
+  readonly replaces?: string;
+  readonly type: "add-member";
+} | {
+  readonly rule: string;
+  readonly type: "allow";
+} | {
+  readonly rule: string;
+  readonly type: "disallow";
+} | {
+  readonly memberId: string;
+  readonly name: string;
+  readonly type: "name-member";
+} | {
+  readonly memberId: string;
+  readonly type: "remove-member";
+} | {
+  readonly nodeId: string & import("zod").$brand<"NodeId">;
+  readonly type: "remove-node";
+} | {
+  readonly type: "remove-user";
+  readonly userId: string;
+} | {
+  readonly current: number & import("zod").$brand<"Seqno">;
+  readonly type: "rotate-ledger-secret";
+} | {
+  readonly current: string;
+  readonly type: "rotate-service-key";
+} | {
+  readonly threshold: number;
+  readonly type: "set-recovery-threshold";
+} | {
+  readonly type: "set-user";
+  readonly user: {
+    readonly credentials: readonly {
+      readonly digest: string;
+      readonly type: "api-key" | "certificate";
+      readonly until?: number;
+    }[];
+    readonly roles: readonly string[];
+  };
+  readonly userId: string;
+} | {
+  readonly nodeId: string & import("zod").$brand<"NodeId">;
+  readonly type: "transfer-primary";
+  readonly view: number & import("zod").$brand<"View">;
+} | {
+  readonly host: string;
+  readonly nodeId: string & import("zod").$brand<"NodeId">;
+  readonly type: "trust-node";
+} | {
+  readonly host: string;
+  readonly nodeId: string & import("zod").$brand<"NodeId">;
+  readonly type: "trust-spare";
+}>;
+type GovernanceState = TypeOf<typeof GovernanceState$2>;
+declare const GovernanceState$2: Shape<{
+  readonly members: readonly {
+    readonly hasShare: boolean;
+    readonly id: string;
+  }[];
+  readonly open: readonly {
+    readonly action: {
+      readonly encryptionKey?: string;
+      readonly publicKey: string;
+      readonly replaces?: string;
+      readonly type: "add-member";
+    } | {
+      readonly rule: string;
+      readonly type: "allow";
+    } | {
+      readonly rule: string;
+      readonly type: "disallow";
+    } | {
+      readonly memberId: string;
+      readonly name: string;
+      readonly type: "name-member";
+    } | {
+      readonly memberId: string;
+      readonly type: "remove-member";
+    } | {
+      readonly nodeId: string & import("zod").$brand<"NodeId">;
+      readonly type: "remove-node";
+    } | {
+      readonly type: "remove-user";
+      readonly userId: string;
+    } | {
+      readonly current: number & import("zod").$brand<"Seqno">;
+      readonly type: "rotate-ledger-secret";
+    } | {
+      readonly current: string;
+      readonly type: "rotate-service-key";
+    } | {
+      readonly threshold: number;
+      readonly type: "set-recovery-threshold";
+    } | {
+      readonly type: "set-user";
+      readonly user: {
+        readonly credentials: readonly {
+          readonly digest: string;
+          readonly type: "api-key" | "certificate";
+          readonly until?: number;
+        }[];
+        readonly roles: readonly string[];
+      };
+      readonly userId: string;
+    } | {
+      readonly nodeId: string & import("zod").$brand<"NodeId">;
+      readonly type: "transfer-primary";
+      readonly view: number & import("zod").$brand<"View">;
+    } | {
+      readonly host: string;
+      readonly nodeId: string & import("zod").$brand<"NodeId">;
+      readonly type: "trust-node";
+    } | {
+      readonly host: string;
+      readonly nodeId: string & import("zod").$brand<"NodeId">;
+      readonly type: "trust-spare";
+    };
+    readonly votes: readonly {
+      readonly memberId: string;
+      readonly signedAtMs: number;
+    }[];
+  }[];
+  readonly recoveryThreshold: number | null;
+}>;
+declare const HANDSHAKE_ID_BYTES = 8;
+declare const HANDSHAKE_NONCE_BYTES = 32;
+declare const HISTORY_PAGE_ITEMS_MAX = 1000;
+type HandshakeMessage = ChannelInit | ChannelResponse | ChannelFinal | ChannelConfirm;
+type HandshakeMessageV1 = ChannelInitV1 | ChannelResponseV1 | ChannelFinalV1;
+type Headers$2 = Readonly<Record<string, string>>;
+type HistoricalEntry = TypeOf<typeof HistoricalEntry$2>;
+declare const HistoricalEntry$2: Shape<{
+  readonly bytes: number;
+  readonly claimsDigest: string | null;
+  readonly position?: string;
+  readonly privateBytes: number;
+  readonly privateMaps: readonly {
+    readonly name: string;
+    readonly removes: readonly Uint8Array<ArrayBufferLike>[];
+    readonly writes: readonly (readonly [
+      key: Uint8Array<ArrayBufferLike>,
+      value: Uint8Array<ArrayBufferLike>
+    ])[];
+  }[];
+  readonly publicMaps: readonly {
+    readonly name: string;
+    readonly removes: readonly Uint8Array<ArrayBufferLike>[];
+    readonly writes: readonly (readonly [
+      key: Uint8Array<ArrayBufferLike>,
+      value: Uint8Array<ArrayBufferLike>
+    ])[];
+  }[];
+  readonly signature: {
+    readonly node: string & import("zod").$brand<"NodeId">;
+    readonly root: string;
+  } | null;
+  readonly txId: string;
+  readonly writeSetDigest: string;
+}>;
+interface HistoryRange {
+  readonly from?: string | undefined;
+  readonly to?: string | undefined;
+  readonly limit?: string | undefined;
+  readonly order?: "ascending" | "descending" | undefined;
+  readonly consistency?: "linearizable" | "serializable" | undefined;
+  readonly times?: "true" | "false" | undefined;
+  readonly after?: string | undefined;
+  readonly positions?: "true" | "false" | undefined;
+  readonly migrations?: "true" | "false" | undefined;
+}
+type Holding = TypeOf<typeof Holding$2>;
+declare const Holding$2: Shape<{
+  readonly damaged?: boolean;
+  readonly first: number;
+  readonly firstOnDisk: number;
+} & Readonly<Record<string, unknown>>>;
+type InputOf<S, Otherwise> = S extends Schema<infer Input, unknown> ? Input : Otherwise;
+type IssuerKey = TypeOf<typeof IssuerKey$2>;
+declare const IssuerKey$2: Shape<{
+  readonly alg?: string;
+  readonly crv?: string;
+  readonly e?: string;
+  readonly kid?: string;
+  readonly kty: "EC" | "OKP" | "RSA";
+  readonly n?: string;
+  readonly x?: string;
+  readonly y?: string;
+}>;
+interface IssuerKeys {
+  readonly keys: readonly IssuerKey[];
+}
+interface Item {
+  readonly txId: string;
+  readonly position?: string;
+  readonly time?: string;
+  readonly caller?: string;
+  readonly before?: string;
+  readonly stored?: true;
+}
+declare const JSON_VALUES_MAX = 131072;
+type JoinRequest = TypeOf<typeof JoinRequest$2>;
+declare const JoinRequest$2: Shape<{
+  readonly apiAddress: string;
+  readonly encryptionKey?: string;
+  readonly nodeAddress: string;
+  readonly publicKey: string;
+  readonly quoteInfo?: unknown;
+  readonly startupSeqno?: number & import("zod").$brand<"Seqno">;
+}>;
+type JoinResponse = TypeOf<typeof JoinResponse$2>;
+declare const JoinResponse$2: Shape<{
+  readonly nodeId: string & import("zod").$brand<"NodeId">;
+  readonly status: "pending";
+} | {
+  readonly network: {
+    readonly endorsedCertificate: string;
+    readonly ledgerSecrets: readonly {
+      readonly from: number & import("zod").$brand<"Seqno">;
+      readonly key: string;
+    }[];
+    readonly nodes: readonly {
+      readonly apiAddress: string;
+      readonly id: string & import("zod").$brand<"NodeId">;
+      readonly nodeAddress: string;
+      readonly retiredCommitted?: true;
+      readonly spare?: true;
+      readonly status: "pending" | "retired" | "trusted";
+    }[];
+    readonly serviceCertificate: string;
+    readonly servicePrivateKey: string;
+    readonly trustSeqno: number & import("zod").$brand<"Seqno">;
+    readonly view?: number & import("zod").$brand<"View">;
+  };
+  readonly nodeId: string & import("zod").$brand<"NodeId">;
+  readonly status: "trusted";
+}>;
+type JoinedNetwork = TypeOf<typeof JoinedNetwork$2>;
+declare const JoinedNetwork$2: Shape<{
+  readonly endorsedCertificate: string;
+  readonly ledgerSecrets: readonly {
+    readonly from: number & import("zod").$brand<"Seqno">;
+    readonly key: string;
+  }[];
+  readonly nodes: readonly {
+    readonly apiAddress: string;
+    readonly id: string & import("zod").$brand<"NodeId">;
+    readonly nodeAddress: string;
+    readonly retiredCommitted?: true;
+    readonly spare?: true;
+    readonly status: "pending" | "retired" | "trusted";
+  }[];
+  readonly serviceCertificate: string;
+  readonly servicePrivateKey: string;
+  readonly trustSeqno: number & import("zod").$brand<"Seqno">;
+  readonly view?: number & import("zod").$brand<"View">;
+}>;
+declare const KEY_CHARS_MAX = 256;
+declare const KEY_RULE: string;
+declare const KEY_SHARE_BYTES = 97;
+type KeyChange$2<Value> = KeyWrite<Value> | KeyRemoval;
+interface KeyChangeAt<Value> {
+  readonly change: KeyChange$2<Value> | null;
+  readonly before?: string;
+}
+interface KeyChanges<Value> {
+  readonly changes: readonly KeyChange$2<Value>[];
+  readonly from: number;
+  readonly to: number;
+  readonly next: number | null;
+  readonly position?: string;
+}
+type KeyHistoryPage = TypeOf<typeof KeyHistoryPage$2>;
+declare const KeyHistoryPage$2: Shape<{
+  readonly changes: readonly ({
+    readonly before?: string;
+    readonly caller?: string;
+    readonly codecs?: unknown;
+    readonly position?: string;
+    readonly stored?: true;
+    readonly time?: string;
+    readonly txId: string;
+    readonly value: unknown;
+  } | {
+    readonly before?: string;
+    readonly caller?: string;
+    readonly codecs?: unknown;
+    readonly position?: string;
+    readonly removed: true;
+    readonly stored?: true;
+    readonly time?: string;
+    readonly txId: string;
+  })[];
+  readonly from: number & import("zod").$brand<"Seqno">;
+  readonly next: (number & import("zod").$brand<"Seqno">) | null;
+  readonly position?: string;
+  readonly recoveredAfter?: string;
+  readonly to: number & import("zod").$brand<"Seqno">;
+}>;
+interface KeyRemoval extends Item {
+  readonly removed: true;
+}
+interface KeyWrite<Value> extends Item {
+  readonly value: Value;
+}
+declare const LAST_COMMIT = "sealane-last-commit";
+declare const LEDGER_SECRETS_MAX = 4096;
+interface LayoutOptions {
+  readonly version?: 1 | 2;
+}
+type LedgerTime = TypeOf<typeof LedgerTime$2>;
+declare const LedgerTime$2: Shape<{
+  readonly aheadMs: number;
+} & Readonly<Record<string, unknown>>>;
+declare const MEMBERS_MAX = 1024;
+interface MapChange<Key, Value> extends Item {
+  readonly writes: readonly (readonly [
+    key: Key,
+    value: Value
+  ])[];
+  readonly removes: readonly Key[];
+}
+interface MapChanges<Key, Value> {
+  readonly transactions: readonly MapChange<Key, Value>[];
+  readonly from: number;
+  readonly to: number;
+  readonly next: number | null;
+  readonly position?: string;
+}
+interface MapWrites {
+  readonly name: string;
+  readonly writes: readonly (readonly [
+    key: Uint8Array,
+    value: Uint8Array
+  ])[];
+  readonly removes: readonly Uint8Array[];
+}
+type MemberKeys = TypeOf<typeof MemberKeys$2>;
+declare const MemberKeys$2: Shape<{
+  readonly changedIn: string | null;
+  readonly members: readonly {
+    readonly encryptionKey: string | null;
+    readonly id: string;
+  }[];
+  readonly recoveryThreshold: number | null;
+}>;
+interface MissingNode extends Pick<NetworkNode, "id" | "nodeAddress" | "spare"> {
+  readonly silentMs: number | null;
+}
+declare const NAMES: readonly [
+  "text",
+  "json",
+  "u64",
+  "integer",
+  "bytes"
+];
+declare const NODE_ID_BYTES = 32;
+declare const NetworkNode: Shape<{
+  readonly apiAddress: string;
+  readonly id: string & import("zod").$brand<"NodeId">;
+  readonly nodeAddress: string;
+  readonly retiredCommitted?: true;
+  readonly spare?: true;
+  readonly status: "pending" | "retired" | "trusted";
+}>;
+type NetworkNode = TypeOf<typeof NetworkNode>;
+type NetworkState = TypeOf<typeof NetworkState$2>;
+declare const NetworkState$2: Shape<{
+  readonly ledgerSecretSeqno: number & import("zod").$brand<"Seqno">;
+  readonly members: readonly string[];
+  readonly nodes: readonly {
+    readonly apiAddress: string;
+    readonly id: string & import("zod").$brand<"NodeId">;
+    readonly nodeAddress: string;
+    readonly retiredCommitted?: true;
+    readonly spare?: true;
+    readonly status: "pending" | "retired" | "trusted";
+  }[];
+  readonly primary: (string & import("zod").$brand<"NodeId">) | null;
+  readonly primaryApi: string | null;
+  readonly serviceCertificate: string;
+  readonly view: number & import("zod").$brand<"View">;
+}>;
+type NodeAction = Extract<GovernanceAction, {
+  readonly type: "trust-node" | "remove-node";
+}>;
+type NodeAddresses = TypeOf<typeof NodeAddresses$2>;
+declare const NodeAddresses$2: Shape<{
+  readonly apiAddress: string;
+  readonly nodeAddress: string;
+}>;
+declare const NodeId: $zod.z.core.$ZodBranded<$zod.z.ZodString, "NodeId", "out">;
+type NodeId = $zod.z.infer<typeof NodeId>;
+type NodeRelease = TypeOf<typeof NodeRelease$2>;
+declare const NodeRelease$2: Shape<{
+  readonly boundTo: number;
+  readonly formats: number;
+  readonly migrations: number;
+  readonly release: string;
+} & Readonly<Record<string, unknown>>>;
+type NodeState = TypeOf<typeof NodeState$2>;
+declare const NodeState$2: Shape<{
+  readonly channels: readonly {
+    readonly exchanges: number;
+    readonly keyAgeMs: number | null;
+    readonly lastError: string | null;
+    readonly open: boolean;
+    readonly peer: string & import("zod").$brand<"NodeId">;
+    readonly received: number;
+    readonly recordsLeft: number;
+    readonly sent: number;
+    readonly silentMs: number | null;
+    readonly state: "ESTABLISHED" | "INACTIVE" | "INITIATED" | "WAITING_FOR_FINAL";
+    readonly version: 1 | 2 | 3;
+  }[];
+  readonly committed: string;
+  readonly disk?: "full" | "low" | "ok";
+  readonly lastSeqno: number & import("zod").$brand<"Seqno">;
+  readonly nodeId: string & import("zod").$brand<"NodeId">;
+  readonly nodes: readonly {
+    readonly apiAddress: string;
+    readonly id: string & import("zod").$brand<"NodeId">;
+    readonly nodeAddress: string;
+    readonly retiredCommitted?: true;
+    readonly spare?: true;
+    readonly status: "pending" | "retired" | "trusted";
+  }[];
+  readonly phase: "active" | "joining" | "pending" | "retired" | "retiring" | "spare" | "stopping";
+  readonly primary: (string & import("zod").$brand<"NodeId">) | null;
+  readonly role: "backup" | "candidate" | "none" | "primary";
+  readonly snapshots: {
+    readonly last: number & import("zod").$brand<"Seqno">;
+    readonly problem: string | null;
+  };
+  readonly uptimeMs: number;
+  readonly view: number & import("zod").$brand<"View">;
+}>;
+type NumberReader = (text: string) => number | bigint | Decimal;
+declare const OPEN_ACTIONS_MAX = 128;
+type OpenAction = GovernanceState["open"][number];
+type OutputOf<S, Otherwise> = S extends Schema<unknown, infer Output> ? Output : Otherwise;
+declare const PROGRAM_SUFFIX = " (program's word)";
+declare const PUBLIC_PREFIX = "public:";
+type ParamNames<Path> = Path extends `${string}:${infer Rest}` ? Rest extends `${infer Name}/${infer More}` ? Name | ParamNames<More> : Rest : never;
+interface Parser<T> {
+  (value: unknown): T;
+}
+type PastState = TypeOf<typeof PastState$2>;
+declare const PastState$2: Shape<{
+  readonly late?: readonly ({
+    readonly entries: number;
+    readonly gainPerSecond: number;
+    readonly id: string & import("zod").$brand<"NodeId">;
+  } & Readonly<Record<string, unknown>>)[];
+  readonly nodes: readonly ({
+    readonly answers: boolean;
+    readonly holds: ({
+      readonly damaged?: boolean;
+      readonly first: number;
+      readonly firstOnDisk: number;
+    } & Readonly<Record<string, unknown>>) | null;
+    readonly id: string & import("zod").$brand<"NodeId">;
+  } & Readonly<Record<string, unknown>>)[];
+} & Readonly<Record<string, unknown>>>;
+type PathParams<Path> = string extends Path ? Readonly<Record<string, string>> : {
+  readonly [Name in ParamNames<Path>]: string;
+};
+type PeerState$2 = TypeOf<typeof PeerState$3>;
+declare const PeerState$3: Shape<{
+  readonly exchanges: number;
+  readonly keyAgeMs: number | null;
+  readonly lastError: string | null;
+  readonly open: boolean;
+  readonly peer: string & import("zod").$brand<"NodeId">;
+  readonly received: number;
+  readonly recordsLeft: number;
+  readonly sent: number;
+  readonly silentMs: number | null;
+  readonly state: "ESTABLISHED" | "INACTIVE" | "INITIATED" | "WAITING_FOR_FINAL";
+  readonly version: 1 | 2 | 3;
+}>;
+interface Position {
+  readonly txId: TxId;
+  readonly service?: string | undefined;
+}
+interface ProposeRequestVote {
+  readonly type: "propose-request-vote";
+  readonly view: View;
+}
+declare const READ_AFTER = "read-after";
+declare const RECORD_TRAILER_BYTES: number;
+declare class Reader$2 {
+  constructor(bytes: Uint8Array);
+  get offset(): number;
+  get remaining(): number;
+  u8(field?: string): number;
+  u32(field?: string): number;
+  u64(field?: string): number;
+  seqno(field?: string): Seqno;
+  view(field?: string): View;
+  flag(field?: string): boolean;
+  bytes(count: number, field?: string): Uint8Array;
+  blob32(bytesMax?: number, field?: string): Uint8Array;
+  blob64(bytesMax?: number, field?: string): Uint8Array;
+  rest(): Uint8Array;
+  done(): void;
+  narrow(count: number, field?: string): void;
+  skip(count: number, field?: string): number;
+}
+type RecordAnswer = TypeOf<typeof RecordAnswer$2>;
+declare const RecordAnswer$2: Shape<{
+  readonly key: string;
+  readonly txId: string;
+  readonly value: unknown;
+}>;
+interface RecordTrailer {
+  readonly keyId: Uint8Array;
+  readonly counter: number;
+  readonly tag: Uint8Array;
+}
+type RecordsHistoryPage = TypeOf<typeof RecordsHistoryPage$2>;
+declare const RecordsHistoryPage$2: Shape<{
+  readonly from: number & import("zod").$brand<"Seqno">;
+  readonly next: (number & import("zod").$brand<"Seqno">) | null;
+  readonly position?: string;
+  readonly recoveredAfter?: string;
+  readonly to: number & import("zod").$brand<"Seqno">;
+  readonly transactions: readonly {
+    readonly before?: string;
+    readonly caller?: string;
+    readonly codecs?: unknown;
+    readonly position?: string;
+    readonly removes: readonly string[];
+    readonly stored?: true;
+    readonly txId: string;
+    readonly writes: readonly (readonly [
+      key: string,
+      value: unknown
+    ])[];
+  }[];
+}>;
+type RecordsPage = TypeOf<typeof RecordsPage$2>;
+declare const RecordsPage$2: Shape<{
+  readonly next: string | null;
+  readonly records: readonly {
+    readonly key: string;
+    readonly txId: string;
+    readonly value: unknown;
+  }[];
+}>;
+type RecoveryLedger = TypeOf<typeof RecoveryLedger$2>;
+declare const RecoveryLedger$2: Shape<{
+  readonly firstSeqno: number & import("zod").$brand<"Seqno">;
+  readonly last: string;
+  readonly lastSigned: string;
+  readonly members: readonly {
+    readonly encryptionKey: string | null;
+    readonly id: string;
+  }[];
+  readonly recoveryThreshold: number | null;
+  readonly root: string;
+  readonly rules: {
+    readonly firmware: readonly {
+      readonly cpuid: string;
+      readonly tcb: string;
+    }[];
+    readonly format: "AMD_SEV_SNP_v1" | "Insecure_Virtual";
+    readonly hostData: readonly string[];
+    readonly measurements: readonly string[];
+    readonly remedies: readonly string[];
+    readonly returns: boolean;
+  };
+}>;
+type RecoveryRoot = TypeOf<typeof RecoveryRoot$2>;
+declare const RecoveryRoot$2: Shape<{
+  readonly signature: {
+    readonly root: string;
+    readonly seqno: number & import("zod").$brand<"Seqno">;
+  } | null;
+}>;
+type RecoveryState = TypeOf<typeof RecoveryState$2>;
+declare const RecoveryState$2: Shape<{
+  readonly quoteInfo: unknown;
+  readonly serviceId: string;
+  readonly shares: readonly {
+    readonly encrypted: string;
+    readonly memberId: string;
+  }[];
+}>;
+type RemedyState = TypeOf<typeof RemedyState$2>;
+declare const RemedyState$2: Shape<{
+  readonly demanded: readonly string[];
+}>;
+type RemoveAnswer = TypeOf<typeof RemoveAnswer$2>;
+declare const RemoveAnswer$2: Shape<{
+  readonly removed: boolean;
+  readonly status: "committed" | "pending";
+  readonly txId: string;
+}>;
+interface Reply$2 {
+  readonly id: number;
+  readonly more: boolean;
+  readonly status: number;
+  readonly headers: Headers$2;
+  readonly body: Uint8Array;
+}
+interface RequestVote {
+  readonly type: "request-vote";
+  readonly view: View;
+  readonly lastCommittableSeqno: Seqno;
+  readonly viewOfLastCommittableSeqno: View;
+  readonly election: ElectionType;
+}
+interface RequestVoteResponse {
+  readonly type: "request-vote-response";
+  readonly view: View;
+  readonly granted: boolean;
+  readonly election: ElectionType;
+}
+declare const SESSION_CALLS_MAX = 1024;
+declare const SESSION_END: {
+  readonly stopping: 1001;
+  readonly invalid: 1007;
+  readonly limit: 1008;
+  readonly tooLong: 1009;
+  readonly overloaded: 1013;
+};
+declare const SESSION_MESSAGE_BYTES_MAX: number;
+declare const SESSION_PATH = "/node/session";
+declare const SESSION_PROTOCOL = "sealane-session-1";
+declare const SHOWN_ENTRY_BYTES_MAX: number;
+declare const SILENT_MS_MAX = 2000;
+declare const STATEMENT_PREFIX = "statement\t";
+interface Schema<Input = unknown, Output = Input> {
+  readonly "~standard": {
+    readonly version: 1;
+    readonly vendor: string;
+    readonly validate: (value: unknown) => SchemaResult<Output> | Promise<SchemaResult<Output>>;
+    readonly jsonSchema?: {
+      readonly input: (options: {
+        readonly target: "draft-2020-12";
+      }) => Readonly<Record<string, unknown>>;
+      readonly output: (options: {
+        readonly target: "draft-2020-12";
+      }) => Readonly<Record<string, unknown>>;
+    };
+    readonly types?: {
+      readonly input: Input;
+      readonly output: Output;
+    } | undefined;
+  };
+}
+interface SchemaIssue {
+  readonly message: string;
+  readonly path?: readonly (PropertyKey | {
+    readonly key: PropertyKey;
+  })[] | undefined;
+}
+type SchemaResult<Output> = {
+  readonly value: Output;
+  readonly issues?: undefined;
+} | {
+  readonly issues: readonly SchemaIssue[];
+};
+declare const Seqno: $zod.z.core.$ZodBranded<$zod.z.ZodInt, "Seqno", "out">;
+type Seqno = $zod.z.infer<typeof Seqno>;
+type Serialized<T> = T extends {
+  toJSON(): infer Text;
+} ? Text : T extends object ? {
+  [Key in keyof T]: Serialized<T[Key]>;
+} : T;
+interface Shape<T> {
+  (value: unknown): T;
+  readonly isOptional?: boolean;
+}
+type ShareAnswer = TypeOf<typeof ShareAnswer$2>;
+declare const ShareAnswer$2: Shape<{
+  readonly given: number;
+  readonly isEnough: boolean;
+}>;
+interface Signed {
+  readonly signed: Uint8Array;
+  readonly signature: Uint8Array;
+}
+interface Standing$2 {
+  readonly canCommit: boolean;
+  readonly reason: string;
+  readonly missing: readonly MissingNode[];
+}
+interface TxId {
+  readonly view: View;
+  readonly seqno: Seqno;
+}
+type TxStatus = TypeOf<typeof TxStatus$2>;
+declare const TxStatus$2: Shape<"committed" | "invalid" | "pending" | "unknown">;
+type TxStatusResponse = TypeOf<typeof TxStatusResponse$2>;
+declare const TxStatusResponse$2: Shape<{
+  readonly status: "committed" | "invalid" | "pending" | "unknown";
+  readonly txId: string;
+}>;
+type TypeOf<S> = S extends Shape<infer T> ? T : never;
+declare const USERS_PAGE_MAX = 1000;
+declare const USER_ID_CHARS_MAX = 256;
+type UpgradeState = TypeOf<typeof UpgradeState$2>;
+declare const UpgradeState$2: Shape<{
+  readonly application: {
+    readonly current: string | null;
+    readonly failure: string | null;
+    readonly migrations: number;
+  } & Readonly<Record<string, unknown>>;
+  readonly formats: number;
+  readonly next: ({
+    readonly formats: number;
+    readonly inMs: number;
+    readonly waitsFor: readonly (string & import("zod").$brand<"NodeId">)[];
+  } & Readonly<Record<string, unknown>>) | null;
+  readonly nodes: readonly ({
+    readonly id: string & import("zod").$brand<"NodeId">;
+    readonly release: ({
+      readonly boundTo: number;
+      readonly formats: number;
+      readonly migrations: number;
+      readonly release: string;
+    } & Readonly<Record<string, unknown>>) | null;
+  } & Readonly<Record<string, unknown>>)[];
+} & Readonly<Record<string, unknown>>>;
+declare const User: Shape<{
+  readonly credentials: readonly {
+    readonly digest: string;
+    readonly type: "api-key" | "certificate";
+    readonly until?: number;
+  }[];
+  readonly roles: readonly string[];
+}>;
+type User = TypeOf<typeof User>;
+type UsersPage = TypeOf<typeof UsersPage$2>;
+declare const UsersPage$2: Shape<{
+  readonly next: string | null;
+  readonly users: readonly {
+    readonly id: string;
+    readonly user: {
+      readonly credentials: readonly {
+        readonly digest: string;
+        readonly type: "api-key" | "certificate";
+        readonly until?: number;
+      }[];
+      readonly roles: readonly string[];
+    };
+  }[];
+}>;
+declare const V1_FIELD_BYTES_MAX: number;
+declare const VIEW_MAX = 2147483647;
+declare const View: $zod.z.core.$ZodBranded<$zod.z.ZodInt32, "View", "out">;
+type View = $zod.z.infer<typeof View>;
+declare const WATCH_REPLIES_MAX = 4;
+declare const WRITE_AFTER = "write-after";
+declare const WRITE_ID = "write-id";
+declare const WRITE_ID_V2 = "2:";
+declare const WRITE_SINCE = "write-since";
+declare class WireError extends CodedError<WireErrorCode> {
+  readonly name = "WireError";
+}
+type WireErrorCode = "truncated" | "trailing" | "unknown-kind" | "out-of-range" | "too-large" | "utf8" | "malformed";
+type WriteAnswer$2 = TypeOf<typeof WriteAnswer$3>;
+declare const WriteAnswer$3: Shape<{
+  readonly status: "committed" | "pending";
+  readonly txId: string;
+} & Readonly<Record<string, unknown>>>;
+type WriteSet = readonly MapWrites[];
+declare class Writer {
+  constructor(capacity?: number);
+  get length(): number;
+  u8(value: number): this;
+  u32(value: number): this;
+  u64(value: number): this;
+  view(value: View): this;
+  bytes(bytes: Uint8Array): this;
+  blob32(bytes: Uint8Array): this;
+  ascii32(text: string): this;
+  blob64(bytes: Uint8Array): this;
+  done(): Uint8Array;
+}
+declare class YoungMap<K, V> {
+  get size(): number;
+  has(key: K): boolean;
+  get(key: K): V | undefined;
+  set(key: K, value: V): void;
+  delete(key: K): boolean;
+  clear(): void;
+  get entries(): ReadonlyMap<K, V>;
+}
+interface YupSchema<Output> {
+  validateSync(value: unknown, options: {
+    readonly disableStackTrace: boolean;
+  }): Output;
+}
+declare function actionName(action: GovernanceAction): string;
+declare function applySchema<Output>(schema: Schema<unknown, Output>, value: unknown, what: string): Output;
+declare function backoffMs(failures: number, { minMs, maxMs }: BackoffRange, random: number): number;
+declare function ballotBytes(serviceId: string, { action, signedAtMs, withdrawn }: Pick<Ballot, "action" | "signedAtMs" | "withdrawn">): Uint8Array;
+declare function base64(bytes: Uint8Array): string;
+declare function borrowedUtf8(text: string): Uint8Array;
+declare function callBytes({ method, path, headers, body }: Omit<Call$2, "id">): number;
+declare function callerText(caller: string): string;
+declare function canGather({ path, body }: GatheredCall): boolean;
+declare function checkCall({ method, path, headers }: Omit<Call$2, "id" | "body">): string | undefined;
+declare function codecRecordIn(writeSet: WriteSet, map: string): CodecRecord | undefined;
+declare function codecRecordOf(json: unknown): CodecRecord;
+declare function concatBytes(...parts: readonly Uint8Array[]): Uint8Array;
+declare function consensusHeaderBytes(payload: Uint8Array, options?: ConsensusLayoutOptions): number;
+declare function consortiumAfter(now: Consortium, action: GovernanceAction, idOf: (publicKey: string) => string): Consortium;
+declare function consortiumOf({ members, recoveryThreshold }: GovernanceState): Consortium;
+declare function countShares(members: Consortium["members"]): number;
+declare function countsForMajorities({ status, spare }: Pick<NetworkNode, "status" | "spare">): boolean;
+declare function decodeCalls(input: Uint8Array | Reader$2, countMax?: number): Call$2[];
+declare function decodeClientMessage(bytes: Uint8Array): ClientMessage;
+declare function decodeConsensus(header: Uint8Array, options?: ConsensusLayoutOptions): DecodedConsensus;
+declare function decodeForwardedHeader(bytes: Uint8Array, { version }?: LayoutOptions): ForwardedHeader;
+declare function decodeForwardedHeader$2(bytes: Uint8Array): ForwardedHeader$2;
+declare function decodeForwardedRequest(bytes: Uint8Array): ForwardedRequest;
+declare function decodeForwardedResponse(bytes: Uint8Array): ForwardedResponse;
+declare function decodeGathered(bytes: Uint8Array): readonly GatheredCall[];
+declare function decodeHandshake(payload: Uint8Array): HandshakeMessage;
+declare function decodeHandshakeV1(payload: Uint8Array): HandshakeMessageV1;
+declare function decodeNodeMessage(bytes: Uint8Array): Reply$2[];
+declare function decodeRecordTrailer(bytes: Uint8Array): RecordTrailer;
+declare function decodeReplies(input: Uint8Array | Reader$2): Reply$2[];
+declare function encodeCalls(calls: readonly Call$2[], writer?: Writer): Uint8Array;
+declare function encodeClientMessage(message: ClientMessage): Uint8Array;
+declare function encodeConfirm(handshakeId: Uint8Array, version?: 2 | 3): Uint8Array;
+declare function encodeConsensus(message: ConsensusMessage, entriesDigest?: Uint8Array, options?: ConsensusLayoutOptions): Uint8Array;
+declare function encodeFinalUnsigned(handshakeId: Uint8Array, kemCiphertext?: Uint8Array): Uint8Array;
+declare function encodeForwardedHeader(header: ForwardedHeader, { version }?: LayoutOptions): Uint8Array;
+declare function encodeForwardedHeader$2({ type, view }: ForwardedHeader$2): Uint8Array;
+declare function encodeForwardedRequest(request: ForwardedRequest): Uint8Array;
+declare function encodeForwardedResponse({ sessionId, status, body }: ForwardedResponse): Uint8Array;
+declare function encodeFrameHeader(type: FrameType, sender: NodeId, payloadBytes: number): Uint8Array;
+declare function encodeGathered(calls: readonly GatheredCall[]): Uint8Array;
+declare function encodeHandshakeV1(message: HandshakeMessageV1): Uint8Array;
+declare function encodeInitUnsigned({ initiator, responder, nonce, share, certificate }: ChannelInitFields): Uint8Array;
+declare function encodeNodeMessage(replies: readonly Reply$2[]): Uint8Array;
+declare function encodeRecordTrailer({ keyId, counter, tag }: RecordTrailer): Uint8Array;
+declare function encodeReplies(replies: readonly Reply$2[], writer?: Writer): Uint8Array;
+declare function encodeResponseUnsigned(fields: ChannelResponseFields): Uint8Array;
+declare function equalBytes(a: Uint8Array, b: Uint8Array): boolean;
+declare function errorCode(error: unknown): string | undefined;
+declare function errorMessage(error: unknown): string;
+declare const exactNumber: NumberReader;
+declare function fieldsOf(value: unknown): Readonly<Record<string, unknown>>;
+declare function firstHeld({ nodes, late }: PastState, without?: string): number | undefined;
+declare function formatAddress({ host, port }: Address): string;
+declare function formatPosition(txId: TxId, serviceId: string): string;
+declare function formatTxId({ view, seqno }: TxId): string;
+declare function forwardedHeaderBytes(payload: Uint8Array): number;
+declare function fromBase64(text: string): Uint8Array;
+declare function fromHex(text: string): Uint8Array;
+declare function fromUtf8(bytes: Uint8Array): string;
+declare function gatheredBytes({ method, path, body }: GatheredCall): number;
+declare function getU32(bytes: Uint8Array, at: number): number;
+declare function givenShareBytes(nodeId: string, share: Uint8Array): Uint8Array;
+declare function heldOnlyBy(past: PastState, id: string, committed?: number): {
+  readonly first: number;
+  readonly last: number;
+} | undefined;
+declare function hex(bytes: Uint8Array): string;
+declare function isName(text: string, charsMax: number): boolean;
+declare function isRecordKey(text: string): boolean;
+declare function isStatementCaller(id: string | undefined): boolean;
+declare function isStoredKey(text: string): boolean;
+declare function ledgerTimeText(aheadMs: number): string | undefined;
+declare function listsOf<T extends Call$2 | Reply$2>(items: readonly T[], bytesMax: number): T[][];
+declare function memberPass(memberId: string, endMs: number, signature: Uint8Array): string;
+declare function memberPassBytes(serviceId: string, endMs: number): Uint8Array;
+declare function migrationCaller(name: string): string;
+declare function migrationOf(caller: string | undefined): string | undefined;
+declare function missingText({ id, nodeAddress, spare, silentMs }: MissingNode): string;
+declare function moreThanHalf(count: number): number;
+declare function nameRule(charsMax: number): string;
+declare function nodeIdBytes(id: NodeId): Uint8Array;
+declare function nodeIdFromBytes(bytes: Uint8Array): NodeId;
+declare const onlyNumber: NumberReader;
+declare function parseActionName(name: string): GovernanceAction;
+declare function parseAddress(text: string): Address;
+declare const parseAttestationState: Parser<AttestationState>;
+declare const parseBallot: Parser<Ballot>;
+declare const parseBallotAnswer: Parser<BallotAnswer>;
+declare const parseBatchAnswer: Parser<BatchAnswer>;
+declare const parseBinding: Parser<Binding>;
+declare const parseEntriesPage: Parser<EntriesPage>;
+declare const parseErrorAnswer: Parser<ErrorAnswer>;
+declare function parseExactJson(json: string | Uint8Array, readNumber?: NumberReader): unknown;
+declare function parseFrameHead(buffer: Uint8Array, offset: number, end: number, maxBytes: number): FrameHead | undefined;
+declare function parseGatheredAnswer(value: unknown, count: number): GatheredAnswer & {
+  readonly txId: string;
+};
+declare const parseGivenShare: Parser<GivenShare>;
+declare const parseGovernanceState: Parser<GovernanceState>;
+declare const parseHistoricalEntry: Parser<HistoricalEntry>;
+declare const parseHolding: Parser<Holding>;
+declare const parseIssuerKeys: Parser<IssuerKeys>;
+declare const parseJoinRequest: Parser<JoinRequest>;
+declare const parseJoinResponse: Parser<JoinResponse>;
+declare function parseJson(text: string | Uint8Array): unknown;
+declare function parseJsonNumbers(text: string, read: NumberReader): unknown;
+declare const parseKeyHistoryPage: Parser<KeyHistoryPage>;
+declare const parseLedgerTime: Parser<LedgerTime>;
+declare const parseMemberKeys: Parser<MemberKeys>;
+declare const parseNetworkState: Parser<NetworkState>;
+declare const parseNodeAddresses: Parser<NodeAddresses>;
+declare function parseNodeId(text: string): NodeId;
+declare const parseNodeRelease: Parser<NodeRelease>;
+declare const parseNodeState: Parser<NodeState>;
+declare const parsePastState: Parser<PastState>;
+declare function parsePosition(text: string): Position;
+declare const parseRecordAnswer: Parser<RecordAnswer>;
+declare const parseRecordsHistoryPage: Parser<RecordsHistoryPage>;
+declare const parseRecordsPage: Parser<RecordsPage>;
+declare const parseRecoveryLedger: Parser<RecoveryLedger>;
+declare const parseRecoveryRoot: Parser<RecoveryRoot>;
+declare const parseRecoveryState: Parser<RecoveryState>;
+declare const parseRemedyState: Parser<RemedyState>;
+declare const parseRemoveAnswer: Parser<RemoveAnswer>;
+declare const parseShareAnswer: Parser<ShareAnswer>;
+declare function parseTxId(text: string): TxId;
+declare const parseTxStatusResponse: Parser<TxStatusResponse>;
+declare const parseUpgradeState: Parser<UpgradeState>;
+declare const parseUser: Parser<User>;
+declare const parseUsersPage: Parser<UsersPage>;
+declare const parseWriteAnswer: Parser<WriteAnswer$2>;
+declare const plainNumber: NumberReader;
+declare function readCodecRecord(bytes: Uint8Array | undefined): CodecRecord | undefined;
+declare function remoteNetwork(address: string): string;
+declare function safeLines(text: string): string;
+declare function safeText(text: string): string;
+declare function schemaResult<Output>(schema: Schema<unknown, Output> & Partial<YupSchema<Output>>, value: unknown): SchemaResult<Output> | Promise<SchemaResult<Output>>;
+declare const seqno: (value: number) => Seqno;
+declare function setU32(bytes: Uint8Array, at: number, value: number): void;
+declare function shellWord(text: string): string;
+declare function standingOf(state: NodeState): Standing$2;
+declare function unguarded(cell: string): string;
+declare function utf8(text: string): Uint8Array;
+declare const view: (value: number) => View;
+declare function writeJson(value: unknown, missingItem?: "null"): string;
