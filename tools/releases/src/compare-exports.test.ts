@@ -19,15 +19,11 @@ const CASES: readonly Case[] = [
   ["a new code", 'function f(): "a" | "b"', 'function f(): "a" | "b" | "c"'],
   ["a longer list of names", 'const a: readonly ["a"]', 'const a: readonly ["b", "a"]'],
   ["a new argument of a callback", "function f(g: () => void): void", "function f(g: (a: 1) => void): void"],
+  ["an optional field in a type", "interface P { a: 1 }", "interface P { a: 1; b?: 1 }"],
   [
-    "a field in a result that programs pass on",
-    "interface Report { a: 1 } function f(report: Report): 1",
-    "interface Report { a: 1; b: 1 }; function f(report: Report): 1",
-  ],
-  [
-    "a field in what a program's own method gets",
-    "interface Report { a: 1 } function f(c: { get(): { put(report: Report): 1 } }): 1",
-    "interface Report { a: 1; b: 1 }; function f(c: { get(): { put(report: Report): 1 } }): 1",
+    "a result that extends its type",
+    "interface P { a: 1 } function f(): P",
+    "interface P { a: 1 } interface Q extends P { b: 1 }; function f(): Q",
   ],
   ["a new method", "class A { f(a: A): void }", "class A { #b; f(a: A): void; g(): void }"],
 
@@ -51,6 +47,36 @@ const CASES: readonly Case[] = [
     "interface Client { get(): { a: 1; b: 1 } }",
     "Client.get().b is new and required",
   ],
+  ...[
+    ["nothing uses", ""],
+    ["a function returns", "function f(): Promise<P>"],
+    ["programs pass on", "function f(p: P): 1"],
+    ["a callback gets", "function f(g: (p: P) => void): 1"],
+    ["a class has", "class A { readonly p: P }"],
+    ["a result has", "interface Connection { readonly peer: P } function g(): Connection"],
+  ].map(
+    ([how, use]): Case => [
+      `a field in a type that ${how}`,
+      `interface P { a: 1 } ${use}`,
+      `interface P { a: 1; b: 1 } ${use}`,
+      "P.b is new and required",
+    ],
+  ),
+  ...[
+    ["a field", "type P = { q: readonly X[] }", "P.q[]"],
+    ["a method", "interface P { q(): Promise<X> }", "P.q()"],
+    ["a callback", "type P = (q: X) => void", "P(q)"],
+    ["a case", 'type P = { type: "q"; r: X } | { type: "s" }', "P<q>.r"],
+    ["a default", "type P<T = X> = { q: T }", "P"],
+  ].map(
+    ([how, type = "", place]): Case => [
+      `a field in what a type reaches through ${how}`,
+      type.replace("X", "{ a: 1 }"),
+      type.replace("X", "{ a: 1; b: 1 }"),
+      `${place}.b is new and required`,
+    ],
+  ),
+  ["a field that is no longer optional", "interface P { a?: 1 }", "interface P { a: 1 }", "P.a is required"],
   ["a removed option", "interface O { a: 1; b?: 1 }", "interface O { a: 1 }", "O.b is gone"],
   ["a smaller result", "function f(): Promise<{ a: 1 }[]>", "function f(): Promise<{}[]>", "f()[].a is gone"],
   ["a result with gaps", "function f(): { a: 1 }", "function f(): { a?: 1 }", "f().a may be missing"],

@@ -3,9 +3,10 @@ import ts from "typescript-api";
 import { plainName, type Role, TypeComparison } from "./compare-types.js";
 import { exportsOf, exportsOfFile, isValue, resolved } from "./compiler.js";
 import type { Break } from "./release.js";
-import { IMPLEMENTED, RESULTS } from "./results.js";
 
 const TYPE_CHARS_MAX = 70;
+/** The library calls a program's own value of these, also in a release where no function takes one. */
+const IMPLEMENTED: ReadonlySet<string> = new Set(["Client"]);
 
 /**
  * @param recorded - The declaration file of the release.
@@ -26,10 +27,7 @@ export function compareExports(
   for (const { entry, exports } of entries.toReversed()) {
     for (const [name, symbol] of exports) homes.set(resolved(checker, symbol), `${entry} ${name}`);
   }
-  const results = [...homes.keys()].filter(
-    (symbol) => RESULTS.has(plainName(symbol)) && symbol.flags & ts.SymbolFlags.Type,
-  );
-  const comparison = new TypeComparison(checker, new Set(results.map((each) => checker.getDeclaredTypeOfSymbol(each))));
+  const comparison = new TypeComparison(checker);
 
   const breaks: Break[] = [];
   for (const { entry, exports } of entries) {
@@ -45,8 +43,9 @@ export function compareExports(
       }
       const old = resolved(checker, oldExport);
       const now = resolved(checker, nowExport);
-      const compare = (typeOf: (symbol: ts.Symbol) => ts.Type, role: Role): void => {
-        for (const { owner, path, what } of comparison.compare(typeOf(old), typeOf(now), role)) {
+      const compare = (typeOf: (symbol: ts.Symbol) => ts.Type | undefined, role: Role): void => {
+        const [was, is] = [typeOf(old), typeOf(now)];
+        for (const { owner, path, what } of was && is ? comparison.compare(was, is, role) : []) {
           const home = owner === undefined ? place : (homes.get(owner) ?? `unexported ${plainName(owner)}`);
           const text =
             typeof what === "string" ? what : `was ${show(checker, what.old)}, and is ${show(checker, what.now)}`;
@@ -62,10 +61,19 @@ export function compareExports(
         const roles: readonly Role[] = IMPLEMENTED.has(name) ? ["either", "argument"] : ["either"];
         if (now.flags & ts.SymbolFlags.Type) for (const role of roles) compare(declared, role);
         else breaks.push({ place, what: "is no longer a type" });
+        // A program that gives no type arguments gets these types.
+        for (const index of defaultsOf(checker, old).keys())
+          compare((symbol) => defaultsOf(checker, symbol)[index], "either");
       }
     }
   }
   return [...new Map(breaks.map((each) => [each.place, each])).values()];
+}
+
+/** The default of each type parameter, if it has one. */
+function defaultsOf(checker: ts.TypeChecker, { declarations = [] }: ts.Symbol): readonly (ts.Type | undefined)[] {
+  const declaration = declarations.find((each) => ts.isInterfaceDeclaration(each) || ts.isTypeAliasDeclaration(each));
+  return declaration?.typeParameters?.map((each) => each.default && checker.getTypeFromTypeNode(each.default)) ?? [];
 }
 
 function show(checker: ts.TypeChecker, type: ts.Type): string {

@@ -10,13 +10,11 @@ import { isForeign } from "./compiler.js";
 
 /**
  * Who makes a value. The library makes a `result`, which may gain fields. A program makes an
- * `argument`, which may gain only optional ones. An exported type alone can be `either`. It must
- * keep what it has, and the functions that use it decide the rest.
- *
- * A `reply` is what a program's own function returns, such as a method of a test double. It is an
- * argument that the program writes by hand, even if its type is listed among the results.
+ * `argument`, which may gain only optional ones. An exported type alone can be `either`, because a
+ * test double makes values that otherwise only the library makes. So it must keep what it has, and
+ * may gain only optional fields. The same holds for each type that it reaches, up to a class.
  */
-export type Role = "result" | "argument" | "reply" | "either";
+export type Role = "result" | "argument" | "either";
 
 export interface Difference {
   /** The innermost named type around the difference, if there is one. */
@@ -31,7 +29,6 @@ type Differences = readonly Difference[];
 const OPPOSITE: Readonly<Record<Role, Role>> = {
   result: "argument",
   argument: "result",
-  reply: "result",
   either: "either",
 };
 /** A generic type can unfold without end. No type that a person writes is nested this deeply. */
@@ -40,20 +37,16 @@ const GONE: Differences = [{ path: "", what: "is gone" }];
 
 export class TypeComparison {
   readonly #checker: ts.TypeChecker;
-  readonly #results: ReadonlySet<ts.Type>;
   readonly #known = new Map<ts.Type, Map<ts.Type, Partial<Record<Role, Differences>>>>();
   #depth = 0;
 
-  /** @param results - Types that only the library makes, like the instances of its classes. */
-  constructor(checker: ts.TypeChecker, results: ReadonlySet<ts.Type>) {
+  constructor(checker: ts.TypeChecker) {
     this.#checker = checker;
-    this.#results = results;
   }
 
   compare(old: ts.Type, now: ts.Type, given: Role): Differences {
     if (old === now || this.#depth > DEPTH_MAX) return [];
-    const isListed = given !== "reply" && this.#results.has(declaredBy(old));
-    const role = isInstance(old) || isListed ? "result" : given;
+    const role = isInstance(old) ? "result" : given;
     const ofOld = this.#known.get(old) ?? new Map<ts.Type, Partial<Record<Role, Differences>>>();
     const known = ofOld.get(now) ?? {};
     this.#known.set(old, ofOld.set(now, known));
@@ -86,10 +79,11 @@ export class TypeComparison {
     // A function may become generic.
     if (now.isTypeParameter()) return this.compare(old, this.#boundOf(now), role);
     // A program cannot make an instance itself. Its members need no report of their own.
-    if (isMade(role) && isInstance(now) && this.#compareObjects(old, now, role).length > 0) return [changed(old, now)];
+    if (role === "argument" && isInstance(now) && this.#compareObjects(old, now, role).length > 0)
+      return [changed(old, now)];
     if (isOurObject(old) && isOurObject(now)) return this.#compareObjects(old, now, role);
     const isTaken = role !== "result" && this.#fits(old, now);
-    const isGiven = !isMade(role) && this.#fits(now, old);
+    const isGiven = role !== "argument" && this.#fits(now, old);
     return isTaken || isGiven ? [] : [changed(old, now)];
   }
 
@@ -198,7 +192,7 @@ export class TypeComparison {
       const other = nowMembers.get(name);
       found.push(...below(`.${name}`, other ? this.#compareMembers(member, other, role) : GONE));
     }
-    for (const [name, member] of isMade(role) ? nowMembers : []) {
+    for (const [name, member] of role === "result" ? [] : nowMembers) {
       if (!oldMembers.has(name) && !isOptional(member)) found.push({ path: `.${name}`, what: "is new and required" });
     }
     for (const { keyType, type } of checker.getIndexInfosOfType(old)) {
@@ -217,7 +211,7 @@ export class TypeComparison {
 
   #compareMembers(old: ts.Symbol, now: ts.Symbol, role: Role): Differences {
     if (role === "result" && isOptional(now) && !isOptional(old)) return [{ path: "", what: "may be missing" }];
-    if (isMade(role) && isOptional(old) && !isOptional(now)) return [{ path: "", what: "is required" }];
+    if (role !== "result" && isOptional(old) && !isOptional(now)) return [{ path: "", what: "is required" }];
     if (isInherited(old) && isInherited(now)) return [];
     const was = this.#checker.getTypeOfSymbol(old);
     const is = this.#checker.getTypeOfSymbol(now);
@@ -244,8 +238,8 @@ export class TypeComparison {
       if (!this.#mayOmit(added)) found.push({ path: `(${added.name})`, what: "is new and required" });
     }
     const result = old.getReturnType();
-    if (result.flags & ts.TypeFlags.Void && !isMade(role)) return found;
-    return [...found, ...below("()", this.compare(result, now.getReturnType(), isMade(role) ? "reply" : role))];
+    if (result.flags & ts.TypeFlags.Void && role !== "argument") return found;
+    return [...found, ...below("()", this.compare(result, now.getReturnType(), role))];
   }
 
   #parameterType(parameter: ts.Symbol): ts.Type {
@@ -278,11 +272,6 @@ function namedBy(type: ts.Type): ts.Symbol | undefined {
   const symbol = type.aliasSymbol ?? type.getSymbol();
   const kinds = ts.SymbolFlags.Class | ts.SymbolFlags.Interface | ts.SymbolFlags.TypeAlias;
   return symbol !== undefined && symbol.flags & kinds && !symbol.declarations?.some(isForeign) ? symbol : undefined;
-}
-
-/** Whether the program makes the value. */
-function isMade(role: Role): boolean {
-  return role === "argument" || role === "reply";
 }
 
 /** Picks the overload, or the case of a union, that fits best. */
