@@ -2,7 +2,7 @@
  * Makes an audit log with the library of a release: the tables of a real PostgreSQL, the node that
  * proves them, and an auditor's file. One person is erased, and the last event still waits in the
  * database. From 0.4.0 on, the log also has expired events, a hold, and a batch that has skipped
- * the id of that last event.
+ * the id of that last event. From 0.5.0 on, the expiry leaves a pack.
  */
 import { execFileSync } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
@@ -46,9 +46,9 @@ export async function makeAuditLog({ name, command, library }: Programs): Promis
       update invoices set cents = 950 where id = 1;
       delete from invoices where customer = 'Kim';
     `);
-    await slowWriter.query("begin; insert into invoices values (3, 'Grace', 100, '9012')");
     await audit.record({ what: "login", who: "web", person: "Zoë" });
     await audit.erase("Kim");
+    await slowWriter.query("begin; insert into invoices values (3, 'Grace', 100, '9012')");
     if (hasEmbedded(name)) await audit.hold("case-12", { person: "Zoë", kind: "customer" });
     await writeFile("audit/audit.html", audit.export());
     const checked = await audit.check();

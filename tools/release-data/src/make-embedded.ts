@@ -1,11 +1,12 @@
 /**
  * Makes an embedded ledger with `open` of a release: single and gathered writes of a named caller,
- * two time stamps, proofs that carry them, and a backup.
+ * two time stamps, proofs that carry them, and a backup. From 0.5.0 on, it also has appended events
+ * in two logs, and the report of one.
  */
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { startAuthority } from "./authority.js";
-import type { Programs } from "./programs.js";
-import type { EmbeddedReport } from "./report.js";
+import { hasEvents, type Programs } from "./programs.js";
+import { type EmbeddedReport, IDEMPOTENT } from "./report.js";
 
 /** These keys are written in one entry. */
 export const GATHERED = ["line-1", "line-2", "line-3"] as const;
@@ -24,6 +25,10 @@ const CHECKS = [
   ["ledger", "verify", "backup", ...TRUSTING, "--secrets", "secrets.json"],
   ["ledger", "show", "ledger", "--secrets", "secrets.json"],
 ];
+const CHECKS_OF_EVENTS = [
+  ["verify", "report.html", "--list", "--prefix", "acme/", ...STAMPED],
+  ["verify", "report.html", "--prefix", "other/", ...STAMPED],
+];
 
 /** Writes the folder `embedded` in the current directory. */
 export async function makeEmbedded(programs: Programs): Promise<EmbeddedReport> {
@@ -33,6 +38,7 @@ export async function makeEmbedded(programs: Programs): Promise<EmbeddedReport> 
   const checkpoints = { timestamp: authority.url, origin: "example.com/embedded" };
   const ledger = await programs.library.embedded.open("embedded/ledger", { as: "ada", gather: true, checkpoints });
   const histories: Record<string, unknown[]> = {};
+  const events: unknown[] = [];
   try {
     await ledger.put("invoice", { total: 900 });
     await writeFile("embedded/single.json", (await ledger.proof("invoice")).proof);
@@ -42,6 +48,12 @@ export async function makeEmbedded(programs: Programs): Promise<EmbeddedReport> 
     for (const key of ["invoice", ...GATHERED]) {
       histories[key] = [];
       for await (const change of ledger.history(key)) histories[key].push(change);
+    }
+    if (hasEvents(programs.name)) {
+      await ledger.append({ action: "login" }, { headers: IDEMPOTENT });
+      await Promise.all([1, 2].map((total) => ledger.append({ total }, { as: "grace", prefix: "acme/" })));
+      for await (const event of ledger.events()) events.push(event);
+      await writeFile("embedded/report.html", await ledger.report({ from: new Date("2025-01-01"), prefix: "acme/" }));
     }
   } finally {
     await ledger.close().finally(() => authority.stop());
@@ -57,6 +69,7 @@ export async function makeEmbedded(programs: Programs): Promise<EmbeddedReport> 
   for (const dir of ["ledger", "ledger/publisher"]) await rm(`embedded/${dir}/occupant`, { force: true });
 
   const verdicts = [];
-  for (const check of CHECKS) verdicts.push(await command.verdict(...check));
-  return { histories, verdicts };
+  for (const check of [...CHECKS, ...(hasEvents(programs.name) ? CHECKS_OF_EVENTS : [])])
+    verdicts.push(await command.verdict(...check));
+  return { histories, events, verdicts };
 }

@@ -1,20 +1,23 @@
 /**
  * Makes the service `notes` with the library of a release: an application on P-256, with a private
  * and a public map, claims, removals, a new ledger secret and a recovery. After 0.1.0 it also has a
- * user, a migration, an entry that expires, and an idempotency key.
+ * user, a migration, an entry that expires, and an idempotency key. From 0.5.0 on, its cache is so
+ * small that it has a page file.
  */
 import { readFile, rm } from "node:fs/promises";
 import { ask, commit, contentAt } from "./ask.js";
 import { notesApp } from "./notes-app.js";
-import { FIRST_RELEASE, type Programs, until, voting } from "./programs.js";
+import { FIRST_RELEASE, hasEvents, type Programs, until, voting } from "./programs.js";
 import { contentsOf, IDEMPOTENT, type NotesReport, receiptOf, type StoredReceipt } from "./report.js";
 
 const NOTES = 6;
+const CACHE_BYTES = 64 * 1024;
 
 /** Writes the folder `notes` in the current directory. It is the directory of the only node. */
 export async function makeNotes({ name, command, library }: Programs): Promise<NotesReport> {
   const { startNode } = library.node;
-  const options = { app: notesApp(name, library), snapshotEvery: 20, dataDir: "notes" };
+  const cache = hasEvents(name) && { cacheBytes: CACHE_BYTES };
+  const options = { app: notesApp(name, library), snapshotEvery: 20, dataDir: "notes", ...cache };
   let node = await startNode({ ...options, service: { type: "new", curve: "P-256" } });
   const joining = { type: "join", url: node.apiUrl, serviceCertificate: node.serviceCertificate ?? "" } as const;
   const lost = await startNode({ ...options, dataDir: "lost", service: joining });

@@ -6,6 +6,7 @@
 import { existsSync } from "node:fs";
 import { readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { fieldsOf } from "@sealane/wire";
 import { commit } from "./ask.js";
 import { GATHERED } from "./make-embedded.js";
 import { FIRST_RELEASE, hasEmbedded, type Programs, until, voting } from "./programs.js";
@@ -97,7 +98,10 @@ export async function makeRecords({ name, command, library }: Programs): Promise
     await command.run("ledger", "recover-secrets", first.dir, ...share, "--out", "records/secrets.json");
     const ledgers = [first.dir, second.dir, third.dir];
     if (name !== FIRST_RELEASE) {
-      await command.run("backup", "records/backup", "--data-dir", first.dir);
+      // From 0.5.0 on, the command fails if it leaves out the last writes of the killed node.
+      await command.run("backup", "records/backup", "--data-dir", first.dir).catch((error: unknown) => {
+        if (!String(fieldsOf(error).stdout).startsWith("incomplete: the backup goes to")) throw error;
+      });
       ledgers.push("records/backup");
     }
     const commands = [

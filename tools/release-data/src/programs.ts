@@ -25,6 +25,11 @@ export function hasEmbedded(release: string): boolean {
   return hasProofs(release) && release !== "0.3.0";
 }
 
+/** Whether a release has appended events, a page file, and packs in an audit log. */
+export function hasEvents(release: string): boolean {
+  return hasEmbedded(release) && release !== "0.4.0";
+}
+
 /** Today's types describe an earlier release too, as far as its programs still work. */
 export interface Library {
   readonly client: typeof import("@sealane/client");

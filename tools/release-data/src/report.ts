@@ -64,6 +64,8 @@ export interface AuditLogReport {
 export interface EmbeddedReport {
   /** What `history` gave for each key. */
   readonly histories: Readonly<Record<string, readonly unknown[]>>;
+  /** What `events` gave. Only a release for which `hasEvents` holds has any. */
+  readonly events?: readonly unknown[];
   /** Their paths are relative to the folder `embedded`. */
   readonly verdicts: readonly Verdict[];
 }

@@ -1,5 +1,6 @@
 import { connect } from "@sealane/client";
 import { expect, onTestFinished, test } from "vitest";
+import { FORMATS_NEWEST } from "../../../packages/node/src/core/state/formats.js";
 import { contentAt } from "../src/ask.js";
 import { NodeProcess, until, voting } from "../src/programs.js";
 import { fetchingClient } from "./clients.js";
@@ -52,7 +53,7 @@ test("a service of 0.4.0 ends on version 3 under load, also with nodes that were
   await expectProgress();
   expect(await formats()).toBe(3);
   await service.resume(TODAY, [third]);
-  await until(async () => (await formats()) === 4);
+  await until(async () => (await formats()) === FORMATS_NEWEST);
   await expectProgress();
 
   // Nobody has waited for the spare. With its old release it gets no keys, and the log says why.
@@ -62,7 +63,7 @@ test("a service of 0.4.0 ends on version 3 under load, also with nodes that were
   expect(await versionsAt(spare)).toEqual({});
   expect(await spare.stop()).toBe(0);
   await spare.start(TODAY, "start");
-  await until(async () => (await ask(spare, "/node/upgrade")).formats === 4);
+  await until(async () => (await ask(spare, "/node/upgrade")).formats === FORMATS_NEWEST);
   await expectProgress();
   await finish();
 

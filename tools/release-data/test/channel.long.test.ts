@@ -1,4 +1,4 @@
-/** The channel of release 0.4.0, which knows no version 3, talks to today's. */
+/** The channels of the releases talk to today's. That of 0.4.0 knows no version 3. */
 import { Channel } from "@sealane/channel";
 import * as today from "@sealane/channel/tcp";
 import { createServiceIdentity, endorse, spkiHash } from "@sealane/crypto";
@@ -6,14 +6,14 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { concatBytes, fromUtf8, utf8 } from "@sealane/wire";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { until } from "../src/programs.js";
-import { channelOf } from "./support.js";
+import { channelOf, LAST_RELEASE } from "./support.js";
 
 const { server, client } = today.createCredentials("server", "client");
 const REKEYS = 3;
 
-describe.each(["listens", "dials"])("a program of 0.4.0 that %s", (role) => {
-  async function meet(options: object) {
-    const { tcp } = await channelOf("0.4.0");
+describe.each(["listens", "dials"])("an earlier program that %s", (role) => {
+  async function meet(release: string, options: object) {
+    const { tcp } = await channelOf(release);
     const events = { old: [], today: [] };
     const ends = [
       { ...tcp, own: { onEvent: (event) => events.old.push(event) } },
@@ -35,21 +35,31 @@ describe.each(["listens", "dials"])("a program of 0.4.0 that %s", (role) => {
     return { events, accepted, connect };
   }
 
-  test("gets its messages through changes of keys, and today's program says once what it lacks", async () => {
-    const { events, connect } = await meet({});
+  async function talk(release: string, options: object) {
+    const { events, connect } = await meet(release, options);
     const connection = await connect();
     for (let number = 0; events.today.length <= REKEYS; number++) {
       await connection.send(`message ${number}`);
       expect((await connection.receive()).text).toBe(`message ${number}`);
     }
     await connection.close();
+    return events;
+  }
+
+  test("has a post-quantum channel through changes of keys, if it is of the last release", async () => {
+    const events = await talk(LAST_RELEASE, { requirePostQuantum: true });
+    expect(new Set([...events.today, ...events.old].map(({ type }) => type))).toEqual(new Set(["rekeyed"]));
+  });
+
+  test("gets its messages with 0.4.0 too, and today's program says once what it lacks", async () => {
+    const events = await talk("0.4.0", {});
     const [first, ...later] = events.today;
     expect(first).toMatchObject({ type: "not-post-quantum", peer: { name: role === "listens" ? "server" : "client" } });
     expect(new Set([...later, ...events.old].map(({ type }) => type))).toEqual(new Set(["rekeyed"]));
   });
 
-  test("is refused with `requirePostQuantum`, and both programs say why", async () => {
-    const { events, accepted, connect } = await meet({ requirePostQuantum: true });
+  test("is refused with 0.4.0 and `requirePostQuantum`, and both programs say why", async () => {
+    const { events, accepted, connect } = await meet("0.4.0", { requirePostQuantum: true });
     const error = await connect().catch((reason) => reason);
     const atListener = role === "listens" ? events.old : events.today;
     await until(() => atListener.length > 0);

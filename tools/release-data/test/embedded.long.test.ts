@@ -7,15 +7,16 @@ import { need } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { expectReleasesApart } from "../../../packages/embedded/test/processes/holding.js";
 import { LINUX, openedOn } from "../../../packages/embedded/test/processes/system.js";
+import { RELEASE } from "../../../packages/node/src/host/shared/release.js";
 import { startAuthority } from "../src/authority.js";
 import { GATHERED, STAMPED, TRUSTING } from "../src/make-embedded.js";
-import { hasEmbedded } from "../src/programs.js";
+import { hasEmbedded, hasEvents } from "../src/programs.js";
 import type { Report } from "../src/report.js";
-import { dataOf, libraryOf, RELEASES } from "./support.js";
+import { dataOf, LAST_RELEASE, libraryOf, RELEASES } from "./support.js";
 import { expectVerdicts, todayIn } from "./today.js";
 
 async function openWhole(folder: string, report: Report, options: OpenOptions): Promise<Embedded<ProvingClient>> {
-  const { histories } = report.embedded ?? expect.fail('the report has no part "embedded"');
+  const { histories, events = [] } = report.embedded ?? expect.fail('the report has no part "embedded"');
   const ledger = await open(folder, options);
   onTestFinished(() => ledger.close());
   for (const [key, history] of Object.entries(histories)) {
@@ -23,6 +24,9 @@ async function openWhole(folder: string, report: Report, options: OpenOptions): 
     for await (const change of ledger.history(key)) changes.push(change);
     expect(changes, key).toMatchObject(history);
   }
+  const appended: unknown[] = [];
+  for await (const event of events.length > 0 ? ledger.events({ limit: events.length }) : []) appended.push(event);
+  expect(appended).toMatchObject(events);
   const [first, second] = await Promise.all([ledger.get("line-1"), ledger.get("line-2")]);
   expect(second).toEqual({ key: "line-2", value: { of: "line-2" }, txId: first.txId });
   await expect(ledger.get("line-3")).rejects.toMatchObject({ code: "not-found" });
@@ -107,33 +111,6 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     await command.run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json", ...kept);
   });
 
-  test("is never held by that release and by today's at once", async () => {
-    const old = { ...LINUX, entry: await libraryOf(release) };
-    await Promise.all([expectReleasesApart(old, LINUX, old), expectReleasesApart(LINUX, old, old)]);
-  });
-
-  test("can go back to that release until its first append, and never after it", async () => {
-    const { dir, report } = await dataOf(release);
-    const folder = join(dir, "embedded/ledger");
-    const old = { ...LINUX, entry: await libraryOf(release) };
-    const before = await openWhole(folder, report, {});
-    await before.putMany([{ key: "note", value: "today", if: "absent" }], { atomic: true });
-    expect(await before.call("GET /node/upgrade")).toMatchObject({ formats: 3, next: null });
-    await before.close();
-    const earlier = await openedOn(old, folder);
-    expect(await earlier("get", "note")).toBe("today");
-    await earlier.kill();
-
-    const ledger = await openWhole(folder, report, { gather: true });
-    const appended = await Promise.all([ledger.append(1), ledger.append(2)]);
-    expect(appended.map(({ key }) => key)).toEqual(["0000000001", "0000000002"]);
-    expect((await ledger.proof("0000000001")).verdict.result).toBe("proven");
-    await ledger.close();
-    await expect(openedOn(old, folder)).rejects.toThrow("Install Sealane 0.5.0 or later");
-    expect((await (await openWhole(folder, report, {})).append(3)).key).toBe("0000000003");
-    await todayIn(join(dir, "embedded")).run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json");
-  });
-
   test("is restored whole from its backup", async () => {
     const { dir, report } = await dataOf(release);
     const restoring = ["--embedded", "--data-dir", "restored", "--secrets", "secrets.json", ...TRUSTING];
@@ -141,4 +118,51 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     const ledger = await openWhole(join(dir, "embedded/restored"), report, {});
     expect(await ledger.put("invoice", "today")).toMatchObject({ created: false });
   });
+});
+
+test("a folder can go back to 0.4.0 until its first append, and never after it", async () => {
+  const { dir, report } = await dataOf("0.4.0");
+  const folder = join(dir, "embedded/ledger");
+  const old = { ...LINUX, entry: await libraryOf("0.4.0") };
+  const before = await openWhole(folder, report, {});
+  await before.putMany([{ key: "note", value: "today", if: "absent" }], { atomic: true });
+  expect(await before.call("GET /node/upgrade")).toMatchObject({ formats: 3, next: null });
+  await before.close();
+  const earlier = await openedOn(old, folder);
+  expect(await earlier("get", "note")).toBe("today");
+  await earlier.kill();
+
+  const ledger = await openWhole(folder, report, { gather: true });
+  const appended = await Promise.all([ledger.append(1), ledger.append(2)]);
+  expect(appended.map(({ key }) => key)).toEqual(["0000000001", "0000000002"]);
+  expect((await ledger.proof("0000000001")).verdict.result).toBe("proven");
+  await ledger.close();
+  await expect(openedOn(old, folder)).rejects.toThrow(`Install Sealane ${RELEASE.name} or later`);
+  expect((await (await openWhole(folder, report, {})).append(3)).key).toBe("0000000003");
+  await todayIn(join(dir, "embedded")).run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json");
+});
+
+test.each(RELEASES.filter(hasEvents))("the logs of %s keep their events, and continue", async (release) => {
+  const { dir, report } = await dataOf(release);
+  const ledger = await openWhole(join(dir, "embedded/ledger"), report, { as: "ada" });
+  await expect(ledger.remove("acme/0000000002")).rejects.toMatchObject({ code: "forbidden" });
+  expect((await ledger.append({ total: 3 }, { prefix: "acme/" })).key).toBe("acme/0000000003");
+  expect((await ledger.append({ action: "logout" })).key).toBe("0000000002");
+  expect((await ledger.proof("acme/0000000001")).verdict.result).toBe("proven");
+});
+
+test("a folder is never held by 0.4.0 and by today's release at once", async () => {
+  const old = { ...LINUX, entry: await libraryOf("0.4.0") };
+  await Promise.all([expectReleasesApart(old, LINUX, old), expectReleasesApart(LINUX, old, old)]);
+});
+
+test.each(["holds", "uses"])("a program of the last release that %s a folder shares it with today's", async (role) => {
+  const folder = join((await dataOf(LAST_RELEASE)).dir, "embedded/ledger");
+  const old = { ...LINUX, entry: await libraryOf(LAST_RELEASE) };
+  const holder = await openedOn(role === "holds" ? old : LINUX, folder);
+  const occupant = await readFile(join(folder, "occupant"), "utf8");
+  const newcomer = await openedOn(role === "holds" ? LINUX : old, folder);
+  expect(await newcomer("put", "note", "shared")).toBe("committed");
+  expect(await holder("get", "note")).toBe("shared");
+  expect(await readFile(join(folder, "occupant"), "utf8")).toBe(occupant);
 });

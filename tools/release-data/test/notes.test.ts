@@ -1,21 +1,23 @@
 /** Today's library continues the application that each release has stored. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as kv from "@sealane/kv";
 import * as library from "@sealane/node";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ask, commit, contentAt } from "../src/ask.js";
 import { notesApp, SESSION_MS } from "../src/notes-app.js";
-import { untilActive } from "../src/programs.js";
+import { hasEvents, untilActive } from "../src/programs.js";
 import { IDEMPOTENT } from "../src/report.js";
 import { dataOf, expectWhole, freeAddress, RELEASES } from "./support.js";
 
 test("no release is missing", () => {
-  expect(RELEASES).toEqual(expect.arrayContaining(["0.1.0", "0.2.0", "0.3.0", "0.4.0"]));
+  expect(RELEASES).toEqual(expect.arrayContaining(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"]));
 });
 
 test.each(RELEASES)("an application's data of %s opens whole", async (release) => {
   const { dir, report } = await dataOf(release);
   const { headers, firstAnswer } = report.notes;
+  expect(existsSync(join(dir, "notes/pages.cache"))).toBe(hasEvents(release));
   // Entries that expire are still there only on the day on which the data was made.
   const now = vi.spyOn(Date, "now");
   onTestFinished(() => now.mockRestore());

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { contentAt } from "../src/ask.js";
-import { type Command, type NodeProcess, until } from "../src/programs.js";
+import { type Command, hasEvents, type NodeProcess, until } from "../src/programs.js";
 import { startLoad } from "./load.js";
 import { LISTEN, programsOf, serviceIn, TODAY, temporaryDir } from "./support.js";
 
@@ -34,7 +34,8 @@ export async function expectRollingUpgrade(release: string): Promise<void> {
     await expect(client.put("id", 2n ** 63n)).rejects.toMatchObject({ code: "malformed" });
   }
   // The third node would not protect an event.
-  for (const client of todays) await expect(client.append(1)).rejects.toThrow(/formats 4|0\.5\.0/);
+  for (const client of hasEvents(release) ? [] : todays)
+    await expect(client.append(1)).rejects.toThrow(/formats 4|0\.5\.0/);
   await replace(second, earlier); // a node can go back
   await replace(third, TODAY);
   await replace(second, TODAY);
