@@ -13,7 +13,10 @@ const run = promisify(execFile);
 const file = (name: string) => fileURLToPath(new URL(name, import.meta.url));
 /** The tests may run on Node.js 24 too. Without this function it takes the library. */
 const WITHOUT_ML_KEM = "data:text/javascript,delete process.getBuiltinModule('node:crypto').encapsulate";
+/** In FIPS mode, OpenSSL can have the functions without the algorithm. */
+const WITHOUT_ALGORITHM = `data:text/javascript,process.getBuiltinModule('node:crypto').encapsulate = () => { throw new Error('unsupported'); }`;
 const ENDS = {
+  missing: [NODE_24, "--import", WITHOUT_ALGORITHM, file("tcp/echo.mjs")],
   native: [NODE_24, file("tcp/echo.mjs")],
   library: [process.execPath, "--import", WITHOUT_ML_KEM, file("tcp/echo.mjs")],
 };
@@ -36,6 +39,7 @@ test("the native code refuses an invalid key as the library does", async () => {
 test.each([
   ["native", "library"],
   ["library", "native"],
+  ["missing", "missing"],
 ])("a listener with the %s ML-KEM and a dialler with the %s one agree", async (listens, dials) => {
   const { server, client } = createCredentials("server", "client");
   const [[listening, ...own], [dialling, ...args]] = [ENDS[listens], ENDS[dials]];

@@ -3,9 +3,8 @@
  * that has none of its own. No other entry point loads that library, because it is slow to load.
  */
 import { ml_kem1024 } from "@noble/post-quantum/ml-kem.js";
-import { CryptoError } from "./errors.js";
 import type { CryptoSuite } from "./suite.js";
-import { type MlKem, mlKemKeyPair } from "./suites/ml-kem.js";
+import { checkMlKemKey, type MlKem, mlKemKeyPair } from "./suites/ml-kem.js";
 
 /** The random bytes of a key pair, and of one encapsulation (FIPS 203 §7.1 and §7.2). */
 const SEED_BYTES = 64;
@@ -22,12 +21,11 @@ export function mlKemOf(suite: CryptoSuite): MlKem {
         return mlKemKeyPair(publicKey, secretKey, (key, ciphertext) => ml_kem1024.decapsulate(ciphertext, key));
       },
       encapsulate: (publicKey) => {
+        checkMlKemKey(publicKey);
         const message = suite.randomBytes(MESSAGE_BYTES);
         try {
           const { cipherText, sharedSecret } = ml_kem1024.encapsulate(publicKey, message);
           return { ciphertext: cipherText, secret: sharedSecret };
-        } catch {
-          throw new CryptoError("malformed", "ML-KEM key");
         } finally {
           message.fill(0);
         }

@@ -1,6 +1,6 @@
 /** What each ML-KEM must do. `packages/channel` compares the library with that of Node.js 24. */
 import { inspect } from "node:util";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { CryptoError, nobleSuite, withRandom } from "../src/index.js";
 import { nativeSuite } from "../src/native.js";
 import { mlKemOf } from "../src/portable-ml-kem.js";
@@ -47,4 +47,28 @@ it("equal random bytes give equal keys and ciphertexts, also with the native sui
     return kem.encapsulate(kem.generateKeyPair().publicKey);
   });
   expect(one).toEqual(other);
+});
+
+it("an OpenSSL that has the functions but not the algorithm leaves ML-KEM to the library", async () => {
+  const unsupported = () => {
+    throw new Error("error:0308010C:digital envelope routines::unsupported");
+  };
+  const functions = { generateKeyPairSync: unsupported, encapsulate: unsupported, decapsulate: unsupported };
+  const versions = { ...process.versions, openssl: "3.5.4" };
+  vi.stubGlobal(
+    "process",
+    Object.create(process, { versions: { value: versions }, getBuiltinModule: { value: () => functions } }),
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
+  vi.resetModules();
+  const kem = mlKemOf((await import("../src/native.js")).nativeSuite);
+  const pair = kem.generateKeyPair();
+  const { ciphertext, secret } = kem.encapsulate(pair.publicKey);
+  expect(pair.decapsulate(ciphertext)).toEqual(secret);
+});
+
+it("a failure of this machine is not blamed on the peer's key", () => {
+  const { publicKey } = mlKemOf(nobleSuite).generateKeyPair();
+  const broken = mlKemOf({ ...nobleSuite, randomBytes: () => new Uint8Array(1) });
+  expect(() => broken.encapsulate(publicKey)).toThrow(expect.not.objectContaining({ code: "malformed" }));
 });

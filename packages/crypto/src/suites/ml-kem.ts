@@ -3,11 +3,16 @@
  * end makes a key pair. The other makes a secret and a ciphertext from the public key, and the
  * first end gets the same secret from that ciphertext.
  */
+import { CryptoError } from "../errors.js";
 
 /** The lengths of FIPS 203, table 3. */
 export const ML_KEM_PUBLIC_KEY_BYTES = 1568;
 export const ML_KEM_CIPHERTEXT_BYTES = 1568;
 export const ML_KEM_SECRET_BYTES = 32;
+
+/** A public key has 1,024 numbers of 12 bits below this modulus, and then a seed. */
+const MODULUS = 3329;
+const NUMBERS_BYTES = 1536;
 
 export interface MlKem {
   /** Use each key pair once, because the time of the portable code may depend on its secret. */
@@ -31,6 +36,18 @@ export interface MlKemKeyPair {
   decapsulate(ciphertext: Uint8Array): Uint8Array;
   /** Wipes the private key, as far as `CryptoSuite.wipe` can. */
   wipe(): void;
+}
+
+/**
+ * Checks a peer's key (FIPS 203 §7.2). Any later failure is then this machine's, and not the peer's.
+ * @throws {CryptoError} "malformed".
+ */
+export function checkMlKemKey(key: Uint8Array): void {
+  if (key.length !== ML_KEM_PUBLIC_KEY_BYTES) throw new CryptoError("malformed", "ML-KEM key");
+  for (let at = 0; at < NUMBERS_BYTES; at += 3) {
+    const two = (key[at] ?? 0) | ((key[at + 1] ?? 0) << 8) | ((key[at + 2] ?? 0) << 16);
+    if ((two & 0xfff) >= MODULUS || two >> 12 >= MODULUS) throw new CryptoError("malformed", "ML-KEM key");
+  }
 }
 
 /**

@@ -1,7 +1,6 @@
 /** ML-KEM-1024 of OpenSSL, which `node:crypto` has from Node.js 24.7 on. */
 import { createPublicKey, type KeyObject } from "node:crypto";
-import { CryptoError } from "../errors.js";
-import { ML_KEM_PUBLIC_KEY_BYTES, type MlKem, mlKemKeyPair } from "./ml-kem.js";
+import { checkMlKemKey, type MlKem, mlKemKeyPair } from "./ml-kem.js";
 
 /** The SubjectPublicKeyInfo of a key, up to its raw bytes. */
 const SPKI_HEAD = Buffer.from("30820632300b06096086480165030404030382062100", "hex");
@@ -13,11 +12,36 @@ interface KemFunctions {
   decapsulate(privateKey: KeyObject, ciphertext: Uint8Array): Buffer;
 }
 
-/** @returns Undefined if this runtime lacks ML-KEM. */
+let tried: { readonly mlKem: MlKem | undefined } | undefined;
+
+/** @returns Undefined if this runtime lacks ML-KEM. The first call finds that out. */
 export function nativeMlKem(): MlKem | undefined {
+  tried ??= { mlKem: tryMlKem() };
+  return tried.mlKem;
+}
+
+/**
+ * Neither the functions nor the version of OpenSSL show that the algorithm is there. A provider for
+ * FIPS mode may be older than its OpenSSL. So this runs one whole exchange.
+ */
+function tryMlKem(): MlKem | undefined {
   const functions = process.getBuiltinModule?.("node:crypto");
   if (!hasKem(functions)) return undefined;
-  const kem: KemFunctions = functions;
+  const mlKem = mlKemWith(functions);
+  try {
+    const pair = mlKem.generateKeyPair();
+    const { ciphertext, secret } = mlKem.encapsulate(pair.publicKey);
+    return Buffer.compare(pair.decapsulate(ciphertext), secret) === 0 ? mlKem : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function hasKem(functions: object | undefined): functions is KemFunctions {
+  return functions !== undefined && "encapsulate" in functions && "decapsulate" in functions;
+}
+
+function mlKemWith(kem: KemFunctions): MlKem {
   return {
     generateKeyPair: () => {
       const { publicKey, privateKey } = kem.generateKeyPairSync("ml-kem-1024");
@@ -25,27 +49,12 @@ export function nativeMlKem(): MlKem | undefined {
       return mlKemKeyPair(raw, privateKey, (key, ciphertext) => moved(kem.decapsulate(key, ciphertext)));
     },
     encapsulate: (publicKey) => {
-      const { sharedKey, ciphertext } = kem.encapsulate(importKey(publicKey));
+      checkMlKemKey(publicKey);
+      const key = createPublicKey({ key: Buffer.concat([SPKI_HEAD, publicKey]), format: "der", type: "spki" });
+      const { sharedKey, ciphertext } = kem.encapsulate(key);
       return { ciphertext: moved(ciphertext), secret: moved(sharedKey) };
     },
   };
-}
-
-/** A Node.js that was built with an older OpenSSL has the functions, but not the algorithm. */
-function hasKem(functions: object | undefined): functions is KemFunctions {
-  const [major = 0, minor = 0] = (process.versions.openssl ?? "").split(".").map(Number);
-  const isNewEnough = major > 3 || (major === 3 && minor >= 5);
-  return isNewEnough && functions !== undefined && "encapsulate" in functions && "decapsulate" in functions;
-}
-
-/** OpenSSL checks each number of the key while it decodes (FIPS 203 §7.2). */
-function importKey(raw: Uint8Array): KeyObject {
-  if (raw.length !== ML_KEM_PUBLIC_KEY_BYTES) throw new CryptoError("malformed", "ML-KEM key");
-  try {
-    return createPublicKey({ key: Buffer.concat([SPKI_HEAD, raw]), format: "der", type: "spki" });
-  } catch {
-    throw new CryptoError("malformed", "ML-KEM key");
-  }
 }
 
 /** Returns the bytes as a plain Uint8Array, and wipes the Buffer. */

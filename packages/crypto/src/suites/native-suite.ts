@@ -112,7 +112,9 @@ export const nativeSuite: CryptoSuite = {
     checkSameCurve(own, peer);
     return plain(diffieHellman({ privateKey: privateKeys.get(own), publicKey: publicObjectOf(peer) }));
   },
-  mlKem: /* @__PURE__ */ nativeMlKem(),
+  get mlKem() {
+    return nativeMlKem();
+  },
   aead: (key) => new NativeAeadKey(key),
   sealingStream,
   openingStream,
