@@ -86,6 +86,14 @@ groups:
           action: >-
             `sealane status` names it, and says whether it gains. If it does not, look at its disk, its
             processor and its network.
+      - alert: SealaneNodeUnfit
+        expr: sealane_nodes_unfit > 0
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} knows of a node that cannot lead, because its application does not fit."
+          action: >-
+            `sealane status` names it. Start it with the same `--app` as the other nodes.
       - alert: SealaneManyElections
         expr: sum by (job, namespace, service, instance) (increase(sealane_role_changes_total{role="candidate"}[10m])) > 5
         labels: { severity: warning }

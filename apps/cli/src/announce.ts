@@ -1,7 +1,9 @@
 /** What a node prints when it has started, and what its operator must do next. */
+
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { RunningNode } from "@sealane/node";
+import { moduleOf } from "./app.js";
 import type { NodeFlags } from "./commands/node-checks.js";
 import type { Io } from "./io.js";
 import { shell } from "./shell.js";
@@ -65,7 +67,8 @@ export async function announce(
 function firstCommands({ app }: NodeFlags, url: string, certificate: string): string[] {
   // In PowerShell, `curl` is another command. The curl of Windows asks for a list of revocations.
   const curl = process.platform === "win32" ? "curl.exe --ssl-no-revoke" : "curl";
-  if (app !== undefined) return [`${curl} --cacert ${shell.word(certificate)} ${shell.word(`${url}/openapi.json`)}`];
+  if (moduleOf(app) !== undefined)
+    return [`${curl} --cacert ${shell.word(certificate)} ${shell.word(`${url}/openapi.json`)}`];
   // The versions of PowerShell differ in what they make of a quote within an argument.
   const value = shell.name === "PowerShell" ? "42" : shell.word('{"name":"Vega"}');
   const variables = shell.setVariables({ SEALANE_URL: url, SEALANE_SERVICE_CERT: certificate });

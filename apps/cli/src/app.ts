@@ -1,4 +1,5 @@
 /** Reads the application that a module exports, and finds the package that can run it. */
+import { statSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
@@ -10,6 +11,14 @@ import { CliError } from "./cli-error.js";
 /** This name in the place of a file means the application of audit logs. */
 export const AUDIT_APP = "sealane/audit/app";
 
+/** This name in the place of a file means the default application. */
+export const RECORDS_APP = "records";
+
+/** @returns undefined for the default application, unless a file has its name. */
+export function moduleOf(given: string | undefined): string | undefined {
+  return given === RECORDS_APP && statSync(given, { throwIfNoEntry: false })?.isFile() !== true ? undefined : given;
+}
+
 export function appFileOf(given: string): string {
   if (given !== AUDIT_APP) return given;
   // In the package `sealane`, the parts have no names of their own.
@@ -19,6 +28,7 @@ export function appFileOf(given: string): string {
 
 /** @throws {CliError} unless the module exports an application. */
 export async function readApp(path: string): Promise<App> {
+  if (moduleOf(path) === undefined) return (await import("@sealane/node")).recordsApp;
   const app = await importDefault<App>(appFileOf(path));
   if (app?.routes !== undefined && app.name !== undefined) return app as App; // `defineApp` made it
   throw new CliError(`${path} exports no application. Write: export default defineApp({ … })`);
@@ -60,6 +70,7 @@ function faultOf(cause: unknown, file: string): string {
  * @param own - Imports the copy of this command.
  */
 export async function importLike<Entry>(file: string, name: string, own: () => Promise<Entry>): Promise<Entry> {
+  if (moduleOf(file) === undefined) return own();
   const entry = `${await prefixOf(file)}/${name}`;
   const theirs = find(entry === "sealane/embedded" ? "sealane" : entry, file);
   // Both have the same entry points. Their versions may differ, as between two nodes.

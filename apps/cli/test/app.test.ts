@@ -31,3 +31,18 @@ test("start --app runs the application of a module", async () => {
   onTestFinished(() => client.close());
   expect(await client.call("GET /hello")).toBe("Hello");
 });
+
+test("start refuses a forgotten --app, and takes the default application by its name", async () => {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-app-"));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const start = async (...flags: readonly string[]) => {
+    const io = new FakeIo();
+    const ended = run(["start", "--data-dir", dir, ...ANY_PORT, "--json", ...flags], io);
+    await Promise.race([io.spoken, ended]);
+    if (io.out.length > 0) io.signal("SIGTERM");
+    return { code: await ended, err: io.err.join() };
+  };
+  expect(await start("--app", fileURLToPath(new URL("hello.js", import.meta.url)))).toEqual({ code: 0, err: "" });
+  expect(await start()).toEqual({ code: 1, err: expect.stringContaining("--app records") });
+  expect(await start("--app", "records")).toEqual({ code: 0, err: "" });
+});

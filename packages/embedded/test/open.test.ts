@@ -259,3 +259,15 @@ test("a migration that changes keys does not get its own entries again", async (
   });
   expect(await ledger.call("GET /prices")).toEqual([Array(2_500).fill(500), 0]);
 });
+
+test("the folder of a service keeps its application, also after a visit", async () => {
+  const folder = await newFolder();
+  await (await startNode({ dataDir: folder, service: { type: "new" }, app, ...ANY_PORT })).stop();
+  await expect(open(folder)).rejects.toMatchObject({ code: "other-app" });
+  const visitor = await open(folder, { visit: true });
+  await expect(visitor.put("stray", 1)).rejects.toMatchObject({ code: "not-found" });
+  await visitor.close();
+  expect(JSON.parse(await readFile(join(folder, "embedded.json"), "utf8")).app).toBe("notes");
+  const renamed = defineApp({ name: "memos", formerNames: ["notes"], endpoints });
+  await (await open(folder, { app: renamed, as: clerk })).call("PUT /notes/1");
+});

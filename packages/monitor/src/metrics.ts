@@ -4,7 +4,7 @@
  */
 import type { CertificateName, DiskSpace, NodeEvent, Vitals } from "@sealane/node";
 import { countsForMajorities, firstHeld, type NodeState, type PastState, type UpgradeState } from "@sealane/wire/api";
-import { soundnessOf } from "@sealane/wire/internal";
+import { soundnessOf, unableToLead } from "@sealane/wire/internal";
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { AnsweredRequest } from "./requests.js";
 
@@ -162,7 +162,7 @@ function gaugesOf(reading: Reading): readonly GaugeValue[] {
     ...(vitals?.cache === undefined ? [] : cacheGauges(vitals.cache, vitals.hasScrubFailed === true)),
     ...(disk === undefined ? [] : diskGauges(disk)),
     ...(backedUp === undefined ? [] : [backupGauge(backedUp)]),
-    ...(state === undefined ? [] : stateGauges(state, vitals?.past?.late)),
+    ...(state === undefined ? [] : stateGauges(state, vitals?.past?.late, upgrade)),
     ...(upgrade === undefined ? [] : upgradeGauges(upgrade)),
     ...(vitals === undefined ? [] : vitalGauges(vitals)),
     ...Array.from(certificateEnds, ([certificate, endMs]): GaugeValue => {
@@ -241,15 +241,20 @@ function diskGauges({ freeBytes, sizeBytes }: DiskSpace): readonly GaugeValue[] 
   ];
 }
 
-function stateGauges(state: NodeState, late: PastState["late"]): readonly GaugeValue[] {
+function stateGauges(
+  state: NodeState,
+  late: PastState["late"],
+  upgrade: UpgradeState | undefined,
+): readonly GaugeValue[] {
   const { role, view, lastSeqno, committed, snapshots, nodes, channels, disk = "ok" } = state;
-  const { canCommit, missing } = soundnessOf(state, late);
+  const { canCommit, missing } = soundnessOf(state, late, upgrade);
   return [
     ["can_commit", "1 if the service can commit writes, as far as this node knows.", Number(canCommit)],
     ["nodes", "Nodes that count for majorities.", nodes.filter(countsForMajorities).length],
     ["spares", "Nodes that wait to take the place of another one.", nodes.filter(({ spare }) => spare).length],
     ["nodes_missing", "Trusted nodes from which this node should hear but does not.", missing.length],
     ...gaugeIf("nodes_late", "Nodes that lack entries which were committed two seconds ago.", late?.length),
+    ["nodes_unfit", "Nodes that cannot lead, because their application does not fit.", unableToLead(upgrade).length],
     ["view", "The current view. It grows with each election.", view],
     ["last_seqno", "The newest entry of this node's log.", lastSeqno],
     ["committed_seqno", "The newest committed entry that this node knows of.", Number(committed.split(".")[1])],

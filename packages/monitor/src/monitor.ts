@@ -177,7 +177,7 @@ class NodeMonitor implements Monitor {
 
   get #standing(): Standing {
     if (this.#node === undefined) return { canCommit: false, reason: "this node is starting", missing: [] };
-    return soundnessOf(this.#node.state(), this.#node.vitals?.past?.late);
+    return soundnessOf(this.#node.state(), this.#node.vitals?.past?.late, this.#node.upgrade);
   }
 
   async #look(): Promise<void> {
@@ -190,7 +190,7 @@ class NodeMonitor implements Monitor {
     this.#phase = state.phase;
     if (state.phase !== "active" && state.phase !== "spare") return;
     const { behind = new Map(), past } = this.#node?.vitals ?? {};
-    const standing = soundnessOf(state, past?.late);
+    const standing = soundnessOf(state, past?.late, this.#node?.upgrade);
     for (const line of this.#laggards.look(state, standing, behind, past?.late)) this.#log(line);
     // Without a majority nothing is stamped, and the log says that instead.
     if (standing.canCommit) this.#log(this.#ledgerTime.look(this.#node?.vitals?.ledgerAheadMs ?? 0));

@@ -5,6 +5,7 @@ export { LATE_MS, LagWatch, type LateNode, lagText } from "./api/lag-watch.js";
 export { fieldName, issueText, type SchemaResult } from "./api/schema.js";
 export { type Soundness, soundnessOf } from "./api/soundness.js";
 export * as shape from "./api/stored-shapes.js";
+export { type JoinerApp, parseJoinerApp, unableToLead } from "./api/upgrade.js";
 export { callerParts, isCaller } from "./program-caller.js";
 export { isRecoveryName, recoveryName } from "./recovery-name.js";
 export { withLongEscapes } from "./safe-text.js";

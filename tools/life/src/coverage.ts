@@ -30,6 +30,8 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "A reader that resumes misses nothing": ["readers"],
   "Changes can be proven": ["proofs", "exports", "time stamps"],
   "Kept files stay valid": ["kept files", "witnesses"],
+  "A forgotten `--app` opens nothing":
+    "On real processes, the operator forgets it with each command that starts a node.",
   "Members can open the ledger": ["backup"],
   "The client reports every doubt": "It is about faults during one call. The simulations of the client cause those.",
   "The client's retries execute a write once": "It is about faults during one call, too.",

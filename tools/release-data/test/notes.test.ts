@@ -14,6 +14,13 @@ test("no release is missing", () => {
   expect(RELEASES).toEqual(expect.arrayContaining(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"]));
 });
 
+test.each(RELEASES)("an application's data of %s refuses a forgotten application", async (release) => {
+  const { dir } = await dataOf(release);
+  const addresses = { node: await freeAddress(), api: await freeAddress() };
+  const started = library.startNode({ dataDir: join(dir, "notes"), service: { type: "resume" }, ...addresses });
+  await expect(started.then((node) => node.stop())).rejects.toMatchObject({ code: "other-app" });
+});
+
 test.each(RELEASES)("an application's data of %s opens whole", async (release) => {
   const { dir, report } = await dataOf(release);
   const { headers, firstAnswer } = report.notes;

@@ -3,6 +3,7 @@
 import type { AttestationOptions, NewService, WebOptions } from "@sealane/node";
 import { defaultTimeouts, NODE_DEFAULTS } from "@sealane/node/defaults";
 import { Option } from "commander";
+import { moduleOf } from "../app.js";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { usageError } from "../cli-error.js";
 import { durationText } from "../durations.js";
@@ -104,10 +105,10 @@ export async function attestationOptions(
   flags: Partial<NodeFlags>,
   standIn?: Io["attestation"],
 ): Promise<AttestationOptions | undefined> {
-  const { attestation: type, app: appFile } = flags;
+  const { attestation: type } = flags;
   const paths = flags.endorsements?.map((path) => inputOf(flags, path));
   if (type !== "snp" && paths !== undefined) throw usageError("--endorsements needs --attestation snp");
-  if (type !== "snp") return type && { type, appFile };
+  if (type !== "snp") return type && { type, appFile: moduleOf(flags.app) };
   if (paths === undefined) return { type, standIn };
   const { readEndorsementFiles } = await import("../quote/endorsement-files.js");
   return { type, standIn, endorsements: await readEndorsementFiles(paths) };

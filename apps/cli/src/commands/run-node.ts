@@ -5,7 +5,7 @@ import { NODE_DEFAULTS } from "@sealane/node/defaults";
 import { errorCode, parseAddress } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { announce, shareCommand, trustCommand } from "../announce.js";
-import { AUDIT_APP, appFileOf, importLike, readApp } from "../app.js";
+import { AUDIT_APP, appFileOf, importLike, RECORDS_APP, readApp } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import { duration, durationText } from "../durations.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
@@ -90,7 +90,7 @@ export function addNodeOptions(command: Command): Command {
     .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
       "--app <file>",
-      `a module that exports your application as its default, or ${AUDIT_APP}; use the same one on all nodes (default: records)`,
+      `a module that exports your application as its default, or ${AUDIT_APP}; use the same one on all nodes (default: ${RECORDS_APP}, which the ledger of another application takes only if you name it)`,
       appFileOf,
     )
     .addOption(

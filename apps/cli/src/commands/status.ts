@@ -10,7 +10,7 @@ import {
   standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
-import { lagText, type Soundness, soundnessOf } from "@sealane/wire/internal";
+import { lagText, type Soundness, soundnessOf, unableToLead } from "@sealane/wire/internal";
 import type { Command } from "commander";
 import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
@@ -28,7 +28,7 @@ export function addStatus(program: Command, io: Io): void {
     summary: "show whether the service works, and its nodes",
     description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-      "nodes that ask to join. The exit code is 1 if the service cannot commit, if missing or late nodes leave it none to spare, if a node has found a damaged file, or if no node has the oldest entries.",
+      "nodes that ask to join. The exit code is 1 if the service cannot commit, if it has no node to spare that keeps up and can lead, if a node has found a damaged file, or if no node has the oldest entries.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
   }).option(
     "--json",
@@ -74,7 +74,7 @@ function verdictOf(
   upgrade: UpgradeState | undefined,
   past: PastState | undefined,
 ): Soundness {
-  const soundness = soundnessOf(best, late);
+  const soundness = soundnessOf(best, late, upgrade);
   if (upgrade?.application?.failure)
     return { ...soundness, isHealthy: false, reason: "refuses calls, because a migration has failed" };
   if (past?.nodes.some(({ holds }) => holds?.damaged))
@@ -116,6 +116,7 @@ export function statusLines(
     ["service", reason],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),
     ...lateTexts(lateness).map((text) => ["late", text] satisfies [string, string]),
+    ...unableToLead(upgrade).map((id) => ["unfit", unfitText(id, network)] satisfies [string, string]),
     ["node", node.nodeId],
     ["phase", node.phase],
     ["role", `${node.role} in view ${node.view}`],
@@ -160,6 +161,11 @@ function lateTexts({ best, late }: Lateness): string[] {
     const { nodeAddress = "an unknown address", spare } = best.nodes.find(({ id }) => id === lag.id) ?? {};
     return `${lag.id} at ${nodeAddress}${spare ? ", a spare," : ""} ${lagText(lag, isSilent)}`;
   });
+}
+
+function unfitText(id: string, { nodes }: NetworkState): string {
+  const address = nodes.find((node) => node.id === id)?.nodeAddress ?? "an unknown address";
+  return `${id} at ${address} cannot lead. Start it with the application of the service (--app)`;
 }
 
 const DISK_TEXTS = {

@@ -9,7 +9,7 @@ import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files"
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
-import { AUDIT_APP, readApp } from "../app.js";
+import { AUDIT_APP, moduleOf, readApp } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import { newServiceOf } from "../commands/node-checks.js";
 import { apiKeyIn } from "../governance/users.js";
@@ -38,7 +38,8 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
   if (!(await lstat(dirname(target)).catch(unlessMissing)))
     throw new CliError(`the directory "${dirname(folder)}" does not exist. Make it first`);
   if (typed.role !== undefined && typed.user === undefined) throw usageError("--role needs --user");
-  if (typed.app !== undefined) await readApp(typed.app);
+  const file = moduleOf(typed.app);
+  const appName = file && (await readApp(file)).name;
 
   const flags = await completed(io, typed);
   const places = placesOf(flags);
@@ -62,7 +63,11 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
   try {
     if (io.stderrIsTerminal) io.warnLine("Making the keys and the nodes. This takes a few seconds.");
     part = await mkdtemp(`${target}.part-`);
-    const made = await fill(part, { flags, places, service, names, votes: isTrusted ? majority : 0 }, stopping.signal);
+    const made = await fill(
+      part,
+      { flags, places, service, appName, names, votes: isTrusted ? majority : 0 },
+      stopping.signal,
+    );
     const steps = nextSteps({ folder, flags, places, names, others, majority, ...made });
     await writeAtomically(join(part, "README.txt"), `${steps}\n`);
     stopping.signal.throwIfAborted();
@@ -80,13 +85,14 @@ interface Plan {
   readonly places: ReturnType<typeof placesOf>;
   /** It has the members who keep their own keys. */
   readonly service: NewService;
+  readonly appName: string | undefined;
   readonly names: readonly string[];
   /** How many of the members with a name vote. */
   readonly votes: number;
 }
 
 /** @returns the ids of the nodes, and the fingerprint of the service. */
-async function fill(dir: string, { flags, places, service, names, votes }: Plan, signal: AbortSignal) {
+async function fill(dir: string, { flags, places, service, appName, names, votes }: Plan, signal: AbortSignal) {
   const made = [];
   for (const name of names) {
     signal.throwIfAborted();
@@ -108,9 +114,11 @@ async function fill(dir: string, { flags, places, service, names, votes }: Plan,
     service: { ...service, members: [...made.map(({ member }) => member), ...(service.members ?? [])] },
     voters: made.slice(0, votes).map(({ privateKey }) => privateKey),
     actions,
+    appName,
     signal,
   });
-  for (const place of places) await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, flags.app));
+  for (const place of places)
+    await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, moduleOf(flags.app)));
   await writeAtomically(join(dir, "service.pem"), serviceCertificate);
   return { nodeIds, fingerprint: serviceIdOf(serviceCertificate) };
 }

@@ -1,6 +1,8 @@
 /** What `sealane found` tells its user at the end. */
+
 import { join } from "node:path";
 import { formatAddress } from "@sealane/wire";
+import { moduleOf } from "../app.js";
 import { shell } from "../shell.js";
 import { type FoundFlags, isThisMachine, type PlannedNode, SETTINGS_FILE, USER_KEY_FILE } from "./plan.js";
 
@@ -33,7 +35,8 @@ function starting({ folder, flags: { app }, places }: Founded): string[] {
     `  sealane start --data-dir ${shell.word(dir)} --config ${shell.word(join(dir, SETTINGS_FILE))}`;
   if (isThisMachine(places[0].api.host))
     return ["Start each node in a terminal of its own:", ...places.map(({ name }) => start(join(folder, name)))];
-  const withApp = app === undefined ? "" : ` It needs ${shell.word(app)} with its packages there too.`;
+  const withApp =
+    app === undefined || moduleOf(app) === undefined ? "" : ` It needs ${shell.word(app)} with its packages there too.`;
   return [
     `Move each node to its host, and start it there.${withApp}`,
     ...places.flatMap(({ name, api: { host } }) => [
@@ -61,7 +64,7 @@ function using({ folder, flags: { app }, places, names: [name], fingerprint }: F
     `  sealane status --member-key ${key}`,
     "Tell auditors the fingerprint of the service's key. They compare it with that of their files.",
     `fingerprint: ${fingerprint}`,
-    ...(app === undefined
+    ...(moduleOf(app) === undefined
       ? ["Without an application, anybody who reaches a node may read and write its records."]
       : []),
   ];

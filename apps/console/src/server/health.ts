@@ -11,7 +11,7 @@ import {
   SILENT_MS_MAX,
   type UpgradeState,
 } from "@sealane/wire/api";
-import { type LateNode, lagText, soundnessOf } from "@sealane/wire/internal";
+import { type LateNode, lagText, soundnessOf, unableToLead } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import { asSentence } from "./problems.js";
 
@@ -104,7 +104,7 @@ function verdictOf(
   const needed = moreThanHalf(voters.length);
   const count = (...states: readonly views.State[]) => voters.filter(({ state }) => states.includes(state)).length;
   const up = count("good", "warn");
-  const { canCommit, reason } = soundnessOf(best, late);
+  const { canCommit, reason } = soundnessOf(best, late, upgrade);
   if (!isConfirmed && up < needed) {
     return stopped(`Only ${up} of ${voters.length} nodes are up, and writes need ${needed}. Start the others.`);
   }
@@ -116,6 +116,8 @@ function verdictOf(
     return stopped(`Entries have waited for ${Math.floor(stalledMs / 1_000)} s. Check the disks of the nodes.`);
   }
   if (upgrade?.application?.failure) return stopped("A migration has failed. Correct it, and restart the nodes.");
+  if (voters.some(({ id }) => unableToLead(upgrade).includes(id)))
+    return { state: "warn", text: "Writes commit", detail: asSentence(`the service ${reason}`) };
   const lateCount = voters.filter(({ id, state }) => state !== "bad" && late.some((node) => node.id === id)).length;
   if (count("unknown") > 0 && lateCount === 0) {
     const state = count("warn") > 0 ? "warn" : "good";
@@ -140,6 +142,9 @@ function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past, lat
   const holds = past?.nodes.find(({ id }) => id === node.id)?.holds;
   const troubles = [
     ...(lag ? [`It ${lagText(lag, condition.state === "bad")}.`] : []),
+    ...(unableToLead(upgrade).includes(node.id)
+      ? ["It cannot lead. Start it with the application of the service."]
+      : []),
     ...(holds?.damaged ? ["One of its files is damaged. `sealane status` says what to do."] : []),
   ];
   const note = troubles.concat(condition.note ?? []).join(" ");

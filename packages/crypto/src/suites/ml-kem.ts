@@ -39,7 +39,7 @@ export interface MlKemKeyPair {
 }
 
 /**
- * Checks a peer's key (FIPS 203 §7.2). Any later failure is then this machine's, and not the peer's.
+ * Checks a peer's key (FIPS 203 §7.2). Any later failure is then a fault of this machine.
  * @throws {CryptoError} "malformed".
  */
 export function checkMlKemKey(key: Uint8Array): void {

@@ -19,6 +19,8 @@ import type { Scheduled } from "./schedule.js";
 /** An application. `typeof app` tells clients the types of its endpoints. */
 export interface App<Endpoints = unknown> extends ApplicationTypes<Endpoints> {
   readonly name: string;
+  /** The names that it had before. */
+  readonly formerNames?: readonly string[] | undefined;
   readonly routes: readonly Route[];
   readonly authenticate: readonly Authenticator[];
   /** Who may look into the service. */
@@ -57,7 +59,10 @@ export type HistoryRoute = HistoryEndpoint & GuardedRoute;
 
 /** What an application consists of. */
 interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
+  /** The ledger records it, and then refuses an application with another name. */
   readonly name: string;
+  /** When you rename the application, add its earlier name here. Old backups need it too. */
+  readonly formerNames?: readonly string[];
   /**
    * How callers can prove who they are. The node tries these in order, and takes the first proof
    * that a request contains.
@@ -165,6 +170,7 @@ export function defineApp<
   const { inspect = authenticate.length === 0 ? everyone : () => false } = definition;
   return {
     name,
+    formerNames: definition.formerNames,
     routes,
     authenticate,
     inspect,

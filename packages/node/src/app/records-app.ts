@@ -11,6 +11,7 @@ import { defineApp } from "./app.js";
 import { everyone } from "./callers.js";
 import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
 import { changes, history, read, write } from "./endpoint.js";
+import { DEFAULT_APP } from "./ownership.js";
 import { runBatch } from "./records/batch.js";
 import { changed, conditionOf, fits, remove, store } from "./records/change.js";
 import { appendEndpoint, eventsEndpoint } from "./records/event-endpoints.js";
@@ -31,7 +32,7 @@ const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const app = defineApp({
-  name: "records",
+  name: DEFAULT_APP,
   inspect: everyone,
   endpoints: {
     /**

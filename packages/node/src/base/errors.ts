@@ -192,7 +192,8 @@ export type FaultCode =
   | "nothing-to-recover"
   | "views-used-up"
   | "release-too-old"
-  | "application-too-new";
+  | "application-too-new"
+  | "other-app";
 
 /**
  * The node would risk its state if it continued. The host stops the node and prints the message.
@@ -203,6 +204,7 @@ export type FaultCode =
  * - `views-used-up`: the ledger leaves no view number for a recovered service.
  * - `release-too-old`: the service uses formats that this release does not know.
  * - `application-too-new`: the application has migrations, and the service cannot record them yet.
+ * - `other-app`: the ledger belongs to another application.
  */
 export class FaultError extends Error {
   override readonly name = "FaultError";

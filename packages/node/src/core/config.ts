@@ -1,10 +1,13 @@
 /** The configuration of a node's core. `state/config.ts` has the part that the log needs. */
 import type { TokenSignatures } from "@sealane/crypto";
 import type { App } from "../app/app.js";
+import type { AppClaim } from "../app/ownership.js";
 import type { LogConfig } from "./state/config.js";
 
 export interface CoreConfig extends LogConfig {
   readonly app: App;
+  /** @internal Default: the operator has given `app`. */
+  readonly appClaim?: AppClaim | undefined;
   /**
    * For a test whose clock may stand still: its time when the core is made, in ms since 1970. The
    * host then gives each change as `clock`.

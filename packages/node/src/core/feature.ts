@@ -6,6 +6,7 @@
 import type { Reader, Store, Transaction } from "@sealane/kv";
 import type { NodeId, WriteSet } from "@sealane/wire";
 import type { GovernanceAction, JoinRequest } from "@sealane/wire/api";
+import type { JoinerApp } from "@sealane/wire/internal";
 import type { RoutedRequest } from "../app/accept.js";
 import type { GuardedRoute } from "../app/app.js";
 import type { ReadEndpoint, WriteEndpoint } from "../app/endpoint.js";
@@ -63,6 +64,8 @@ export interface JoinSender {
   readonly isExpected: boolean;
   /** The release that it runs. Only an attested node says it, and none before 0.4.0. */
   readonly release?: string | undefined;
+  /** Its application. No release before 0.6.0 says it. */
+  readonly app?: JoinerApp | undefined;
 }
 
 /** Something that the primary writes by itself. */

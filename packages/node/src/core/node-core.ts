@@ -230,7 +230,8 @@ export class NodeCore {
   snapshotSender(certificate: Uint8Array | undefined): "node" | "anybody" | undefined {
     const id = this.#parts.callers.idOf(certificate);
     if (id !== undefined && this.isOnRecord(id)) return "node";
-    return typeof this.#parts.config.app.inspect === "function" ? undefined : "anybody";
+    const inspect = this.#parts.execution.fitness.inspectRule(this.#log.store.read("latest"));
+    return typeof inspect === "function" ? undefined : "anybody";
   }
 
   /**

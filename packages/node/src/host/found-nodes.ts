@@ -2,6 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Address } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
+import { defineApp } from "../app/app.js";
 import type { RunningNode } from "./running-node.js";
 import { StandIns } from "./shared/stand-ins.js";
 import type { NewService, NodeOptions } from "./start/options.js";
@@ -23,6 +24,8 @@ export interface Founding {
   /** The first one founds the service, and the others join. */
   readonly nodes: readonly [PlannedNode, ...PlannedNode[]];
   readonly service: NewService;
+  /** The application that the nodes will run later. The ledger records this name. */
+  readonly appName?: string | undefined;
   /**
    * The private keys (PKCS#8 in PEM) of more than half of the members, which trust the nodes.
    * Without any, each node but the first asks to join when it is started.
@@ -42,13 +45,14 @@ export interface Founding {
 export async function foundNodes(
   founding: Founding,
 ): Promise<{ readonly serviceCertificate: string; readonly nodeIds: readonly string[] }> {
-  const { nodes: plans, service, voters, actions = [] } = founding;
+  const { nodes: plans, service, voters, actions = [], appName } = founding;
+  const app = appName === undefined ? {} : { app: defineApp({ name: appName, endpoints: {} }) };
   const failure = new AbortController();
   const signal = AbortSignal.any([founding.signal, failure.signal]);
   const standIns = new StandIns();
   const nodes: RunningNode[] = [];
   const start = async (plan: PlannedNode, service: NodeOptions["service"]): Promise<RunningNode> => {
-    const node = await startNode({ ...plan, service, standIns, signal });
+    const node = await startNode({ ...plan, ...app, service, standIns, signal });
     node.closed.catch((error: unknown) => failure.abort(error));
     nodes.push(node);
     return node;

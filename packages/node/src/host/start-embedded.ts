@@ -5,13 +5,15 @@ import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/cr
 import { formatAddress, safeText } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
 import { type App, defineApp } from "../app/app.js";
+import { claimOf } from "../app/app-claim.js";
 import { type Authenticator, everyone } from "../app/callers.js";
+import { type AppClaim, DEFAULT_APP, nameAfter, recordedApp } from "../app/ownership.js";
 import { recordsApp } from "../app/records-app.js";
 import { nodeIdOf } from "../core/state/identity.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
-import { nameInFolder, requireMigrations, requireSameApp } from "./directory/growing.js";
+import { requireMigrations, requireSameApp } from "./directory/growing.js";
 import type { Whereabouts } from "./directory/node-record.js";
 import { pageWarnings } from "./directory/page-warnings.js";
 import { type HeldNode, keylessError, survey } from "./directory/survey.js";
@@ -91,7 +93,8 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
   try {
     const before = await dataDir.readEmbedded();
     const app = given === "unknown" ? standIn(before) : (given ?? recordsApp);
-    if (before !== undefined) requireSameApp(dataDir, before, app);
+    const appClaim = given === "unknown" ? visitorClaim(before) : claimOf(given);
+    if (before !== undefined) requireSameApp(dataDir, before, appClaim);
     const held = await heldIn(dataDir, restoring !== undefined);
     if (held === undefined && !create) throw noLedger(dataDir);
     // A folder that has its keys already must also open on a disk that takes no further file.
@@ -104,7 +107,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     const keys = held?.keys ?? keysWith(curve, pair);
     // The owner of the folder may know why a handler has failed.
     const own = { ...rest, ...ALONE, app: forOwner(app, naming), observeTraffic: false, development: true };
-    const settings = { ...settingsOf({ ...own, service: { type: "new" } }), isEmbedded: true, clock };
+    const settings = { ...settingsOf({ ...own, service: { type: "new" } }), appClaim, isEmbedded: true, clock };
     const setup = { settings, dataDir, keys, problems: new Problems(observer), desk: new ShareDesk() };
     const addresses = { node: NODE, api: API, nodeAddress: formatAddress(NODE), apiAddress: formatAddress(API) };
     const { node: listens, api, nodeAddress, apiAddress } = held?.file ?? addresses;
@@ -114,9 +117,10 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
       return noPorts({ nodeId: keys.id, node: listens, api, nodeAddress, apiAddress });
     };
     const node = await LocalNode.start(setup, openPorts, async (site) => {
-      if (restoring === undefined) return begin(site, held, { app, isStandIn: given === "unknown" }, memberPair);
-      await dataDir.noteEmbedded(nameInFolder(app));
-      return (await import("./start/recover.js")).restore(site, restoring);
+      if (held !== undefined && restoring === undefined) return accept(site, await resumeAlone(site, held), before);
+      await dataDir.noteEmbedded(appClaim.name);
+      if (restoring === undefined) return found(site, { type: "new" }, memberPair ? async () => memberPair : null);
+      return accept(site, await (await import("./start/recover.js")).restore(site, restoring), before);
     });
     await node.ready.catch(async (cause: unknown) => {
       await node.stop();
@@ -171,26 +175,24 @@ async function heldIn(dataDir: DataDir, isRestore: boolean): Promise<HeldNode | 
   return held;
 }
 
-async function begin(
-  site: Site,
-  held: HeldNode | undefined,
-  { app, isStandIn }: { readonly app: App; readonly isStandIn: boolean },
-  memberPair?: EncryptionPair,
-): Promise<Beginning> {
-  const { dataDir, keys } = site;
-  const name = nameInFolder(app);
-  if (held === undefined) {
-    await dataDir.noteEmbedded(name);
-    return found(site, { type: "new" }, memberPair ? async () => memberPair : null);
-  }
-  if (held.keyring === undefined) throw hasPeers(dataDir);
-  const beginning = await resume(site, held.keyring);
+function resumeAlone(site: Site, { keyring }: HeldNode): Promise<Beginning> {
+  if (keyring === undefined) throw hasPeers(site.dataDir);
+  return resume(site, keyring);
+}
+
+/**
+ * Checks a ledger that has entries, and writes its application to `embedded.json`.
+ * @param before - The name that this file had.
+ */
+async function accept(site: Site, beginning: Beginning, before: string | undefined): Promise<Beginning> {
+  const { dataDir, keys, settings } = site;
+  const { state, start } = beginning;
   try {
-    const { nodes } = beginning.state;
-    if (nodes.some(({ id, status }) => id !== keys.id && status === "trusted")) throw hasPeers(dataDir);
-    if (!isStandIn && "replay" in beginning.start)
-      requireMigrations(dataDir, beginning.start.replay.state.store.read("latest"), app);
-    await dataDir.noteEmbedded(name);
+    if (state.nodes.some(({ id, status }) => id !== keys.id && status === "trusted")) throw hasPeers(dataDir);
+    const latest = "replay" in start ? start.replay.state.store.read("latest") : undefined;
+    if (latest !== undefined && !settings.appClaim.isVisitor) requireMigrations(dataDir, latest, settings.app);
+    const known = [before, latest && recordedApp(latest)].find((name) => name !== undefined && name !== DEFAULT_APP);
+    await dataDir.noteEmbedded(nameAfter(settings.appClaim, known));
     return beginning;
   } catch (cause) {
     await beginning.ledger.close();
@@ -201,6 +203,10 @@ async function begin(
 function keysWith(curve: Curve, pair: EncryptionPair = NO_PAIR): NodeKeys {
   const keyPair = suite.generateKeyPair(curve);
   return { id: nodeIdOf(suite, keyPair.publicKey), keyPair, encryption: { wrapping, ...pair } };
+}
+
+function visitorClaim(name = DEFAULT_APP): AppClaim {
+  return { name, names: [name], isVisitor: true };
 }
 
 function standIn(name = recordsApp.name): App {

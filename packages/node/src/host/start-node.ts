@@ -54,7 +54,7 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
   try {
     // Another node may have used the directory in the meantime.
     const { way, held, curve = "P-256" } = await planFor(dataDir, options.service);
-    const isGrowing = await requireMayGrow(dataDir, settings.app, options.public === true);
+    const isGrowing = await requireMayGrow(dataDir, settings, options.public === true);
     const file = held?.file;
     const own = held?.type === "node" ? held : undefined;
     const keys = attestation

@@ -23,7 +23,7 @@ import * as wireBasics from "@sealane/wire";
 import { type NodeId, seqno, utf8, view } from "@sealane/wire";
 import * as wireApi from "@sealane/wire/api";
 import * as wireChannel from "@sealane/wire/channel";
-import { parseAppendAnswer, parseEventsPage } from "@sealane/wire/internal";
+import { parseAppendAnswer, parseEventsPage, parseJoinerApp } from "@sealane/wire/internal";
 import * as wireMessages from "@sealane/wire/messages";
 import * as wireSession from "@sealane/wire/session";
 import type { LoneCore } from "../lone-core.js";
@@ -286,6 +286,7 @@ export function decoders(world: LoneCore): Target[] {
       wire.parseUsersPage,
     ),
     answer("parseIssuerKeys", { keys: [{ kty: "EC", crv: "P-256", x: "AAAA", y: "AAAA" }] }, wire.parseIssuerKeys),
+    answer("parseJoinerApp", { names: ["bank", "shop"], migrations: 2 }, parseJoinerApp),
     answer("parseNodeRelease", release, wire.parseNodeRelease),
     answer(
       "parseUpgradeState",

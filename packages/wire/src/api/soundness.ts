@@ -1,15 +1,33 @@
-/** Says whether a service can commit and can lose a node, if late nodes count too. */
+/** Says whether a service can commit and can lose a node, if late and unfit nodes count too. */
 import type { LateNode } from "./lag-watch.js";
 import { countsForMajorities, type Standing, standingOf } from "./standing.js";
 import type { NodeState } from "./state.js";
+import { type UpgradeState, unableToLead } from "./upgrade.js";
 
 export interface Soundness extends Standing {
-  /** False if the service cannot commit, or if missing or late nodes leave it none to spare. */
+  /** False if the service cannot commit, or has no node to spare that keeps up and can lead. */
   readonly isHealthy: boolean;
 }
 
+/** A node whose application does not fit the ledger confirms entries, but runs no request. */
+export function soundnessOf(state: NodeState, late: readonly LateNode[] = [], upgrade?: UpgradeState): Soundness {
+  const soundness = withLateNodes(state, late);
+  const unable = unableToLead(upgrade);
+  const voters = state.nodes.filter(countsForMajorities);
+  const able = voters.filter(({ id }) => !unable.includes(id));
+  if (!soundness.canCommit || able.length === voters.length) return soundness;
+  if (unable.some((id) => id === state.primary)) {
+    const reason = "the application of the primary does not fit the ledger, and no other node has taken over";
+    return { ...soundness, canCommit: false, isHealthy: false, reason };
+  }
+  const weak = [...soundness.missing, ...late];
+  const count = able.filter((node) => !weak.some(({ id }) => id === node.id)).length;
+  const reason = `can commit, but only ${count} of ${voters.length} nodes can lead`;
+  return { ...soundness, isHealthy: count > Math.floor(voters.length / 2) + 1, reason };
+}
+
 /** A late node confirms no new entry, so it helps a majority as little as a missing one. */
-export function soundnessOf(state: NodeState, late: readonly LateNode[] = []): Soundness {
+function withLateNodes(state: NodeState, late: readonly LateNode[]): Soundness {
   const standing = standingOf(state);
   if (!standing.canCommit) return { ...standing, isHealthy: false };
   const voters = state.nodes.filter(countsForMajorities);

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { soundnessOf } from "./soundness.js";
 import { missingText, standingOf } from "./standing.js";
 import { type NodeState, parseNodeState } from "./state.js";
 
@@ -60,4 +61,14 @@ test("a node that is not active yet does not know", () => {
   const { canCommit, reason } = standingOf({ ...stateOf("none", null), phase: "pending" });
   expect(canCommit).toBe(false);
   expect(reason).toBe("unknown, because this node is pending");
+});
+
+test.each([
+  ["a backup with another application", B, { canLead: false }, true, "can commit, but only 2 of 3 nodes can lead"],
+  ["a backup that lacks a migration", B, { migrations: 0 }, true, "can commit, but only 2 of 3 nodes can lead"],
+  ["such a primary", A, { canLead: false }, false, expect.stringContaining("of the primary does not fit")],
+])("%s leaves the service unhealthy", (_, unfit, says, canCommit, reason) => {
+  const nodes = [A, B, C].map((id) => ({ id, release: { migrations: 1, ...(id === unfit && says) } }));
+  const soundness = soundnessOf(stateOf("primary", A, 80, 80), [], { nodes, application: { migrations: 1 } });
+  expect(soundness).toMatchObject({ canCommit, isHealthy: false, reason });
 });

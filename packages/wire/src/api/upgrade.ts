@@ -5,10 +5,12 @@
  */
 import { documentParser, NodeIdText, type Parser } from "./document.js";
 import { NODES_MAX } from "./join.js";
-import { integer, list, nullable, openObject, type TypeOf, text } from "./shape.js";
+import { boolean, integer, list, nullable, openObject, optional, type TypeOf, text } from "./shape.js";
 
 const RELEASE_CHARS_MAX = 64;
 const NAME_CHARS_MAX = 200;
+const APP_NAME_CHARS_MAX = 1_000;
+const APP_NAMES_MAX = 100;
 const FAILURE_CHARS_MAX = 1_000;
 
 /** The number of a set of formats. */
@@ -23,6 +25,8 @@ const NodeRelease = openObject({
   boundTo: FormatsNumber,
   /** How many migrations the node's application has. */
   migrations: integer(),
+  /** False if its application does not fit the ledger. Otherwise it is absent. */
+  canLead: optional(boolean),
 });
 export type NodeRelease = TypeOf<typeof NodeRelease>;
 
@@ -56,6 +60,23 @@ const Binding = openObject({ bindTo: FormatsNumber });
 /** The answer to a `NodeRelease`: the node must bind its directory to these formats. */
 export type Binding = TypeOf<typeof Binding>;
 
+const JoinerApp = openObject({
+  /** The name, and then the former ones. Absent if the default one was asked for by name. */
+  names: optional(list(text(APP_NAME_CHARS_MAX), APP_NAMES_MAX, 1)),
+  migrations: integer(),
+});
+/** What a joiner says about its application. */
+export type JoinerApp = TypeOf<typeof JoinerApp>;
+
+/** The nodes whose application does not fit the ledger, as far as they have said. */
+export function unableToLead(upgrade: UpgradeState | undefined): readonly string[] {
+  // A release before 0.6.0 says only how many migrations it has.
+  const isUnable = ({ canLead, migrations }: NodeRelease): boolean =>
+    canLead === false || migrations < (upgrade?.application.migrations ?? 0);
+  return upgrade?.nodes.flatMap(({ id, release }) => (release !== null && isUnable(release) ? id : [])) ?? [];
+}
+
+export const parseJoinerApp: Parser<JoinerApp> = documentParser("application of a joiner", JoinerApp);
 export const parseNodeRelease: Parser<NodeRelease> = documentParser("release of a node", NodeRelease);
 export const parseUpgradeState: Parser<UpgradeState> = documentParser("state of an upgrade", UpgradeState);
 export const parseBinding: Parser<Binding> = documentParser("binding", Binding);

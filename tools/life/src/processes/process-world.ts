@@ -41,6 +41,8 @@ export class ProcessWorld implements World {
   /** Lives that run at the same time have different addresses. */
   readonly #network = `127.${randomInt(100, 250)}.${randomInt(1, 250)}`;
   readonly #machines: Machine[] = [];
+  /** The commands that the operator has run without `--app`. */
+  readonly #forgotten = new Set<string>();
   #installed: Installation;
   #members: readonly Member[] = [];
   #backup: string;
@@ -101,7 +103,7 @@ export class ProcessWorld implements World {
     if (release === TODAY) {
       await this.#today.run(
         ...["found", "fleet", "--hosts", this.#machines.map(({ host }) => host).join(), "--members", MEMBERS.join()],
-        ...["--node-port", `${NODE_PORT}`, "--api-port", `${API_PORT}`],
+        ...["--node-port", `${NODE_PORT}`, "--api-port", `${API_PORT}`, ...this.#installed.flags.slice(0, 2)],
       );
       const folders = MEMBERS.map((name) => join(dir, "fleet/members", name));
       this.#members = folders.map((keys) => ({ signing: `${keys}/signing.pem`, encryption: `${keys}/encryption.pem` }));
@@ -130,7 +132,7 @@ export class ProcessWorld implements World {
     const keys = join(folder, "member0");
     this.#members = [{ signing: `${keys}.private.pem`, encryption: `${keys}.encryption.private.pem` }];
     const nodes = [this.#addMachine(folder)];
-    await this.#machine(0).run(this.#installed, "start", "--public"); // Everyone may inspect it.
+    await this.#run(0, "start", "--public"); // Everyone may inspect it.
     await this.#takeCertificate(0);
     while (nodes.length < 3) nodes.push(await this.join(0, "voter"));
     return nodes;
@@ -182,7 +184,7 @@ export class ProcessWorld implements World {
   }
 
   async start(nodes: readonly NodeNumber[]): Promise<void> {
-    await Promise.all(nodes.map((node) => this.#machine(node).run(this.#installed, "start")));
+    await Promise.all(nodes.map((node) => this.#run(node, "start")));
   }
 
   stop(node: NodeNumber, how: "in order" | "killed"): Promise<void> {
@@ -214,7 +216,7 @@ export class ProcessWorld implements World {
 
   async join(via: NodeNumber, as: "voter" | "spare"): Promise<NodeNumber> {
     const node = this.#addMachine();
-    await this.#machine(node).run(this.#installed, "join", ...this.#asking(via));
+    await this.#run(node, "join", ...this.#asking(via));
     // Only the primary knows of a node for which nobody has voted yet.
     const others = [...this.#machines.keys()].filter((each) => each !== node && this.#machine(each).isUp);
     await until(async () => (await Promise.all(others.map((each) => this.#recordOf(node, each)))).some(Boolean));
@@ -253,7 +255,7 @@ export class ProcessWorld implements World {
   }
 
   async recover(node: NodeNumber): Promise<void> {
-    await this.#machine(node).run(this.#installed, "recover", "--majority-is-lost");
+    await this.#run(node, "recover", "--majority-is-lost");
     await this.#untilNewCertificate(this.#machine(node));
     await this.#takeCertificate(node);
   }
@@ -262,7 +264,7 @@ export class ProcessWorld implements World {
     const node = this.#addMachine();
     const flags = ["--secrets", await this.#recoverSecrets(), "--service-cert", this.#certificateFile];
     if (to !== undefined) flags.push("--to", to);
-    await this.#machine(node).run(this.#installed, "restore", this.#backup, ...flags);
+    await this.#run(node, "restore", this.#backup, ...flags);
     await this.#untilNewCertificate(this.#machine(node));
     await this.#takeCertificate(node);
     return node;
@@ -323,6 +325,16 @@ export class ProcessWorld implements World {
 
   #server(node: NodeNumber): Server {
     return { apiUrl: this.#machine(node).process.apiUrl, serviceCertificate: this.certificate };
+  }
+
+  /** The operator forgets `--app` once with each command of today's release. */
+  async #run(node: NodeNumber, command: string, ...args: readonly string[]): Promise<void> {
+    const machine = this.#machine(node);
+    if (this.#installed.release === TODAY && !this.#forgotten.has(command)) {
+      this.#forgotten.add(command);
+      await machine.forgetApp(this.#installed, command, ...args);
+    }
+    await machine.run(this.#installed, command, ...args);
   }
 
   #addMachine(dir = this.#newPath("node")): NodeNumber {

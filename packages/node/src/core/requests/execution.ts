@@ -14,7 +14,6 @@ import type { GuardedRoute, HistoryRoute } from "../../app/app.js";
 import { type Caller, identify, type Rule, requireAllowed } from "../../app/callers.js";
 import type { KeyHistory, MapHistory, ReadEndpoint } from "../../app/endpoint.js";
 import { unknownIssuer } from "../../app/jwt.js";
-import { ApplicationFit, type Fit } from "../../app/migrations.js";
 import { Random } from "../../app/random.js";
 import { withDetails } from "../../app/reply.js";
 import { failureText, RequestError, toRequestError } from "../../base/errors.js";
@@ -26,6 +25,7 @@ import type { CoreConfig } from "../config.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import { THIS_RELEASE } from "../state/formats.js";
 import type { Machine } from "../state/machine.js";
+import { Fitness } from "./fitness.js";
 import type { Forwarder } from "./forwarder.js";
 import { type ReadWaiter, ReadWaiters } from "./read-waiters.js";
 
@@ -45,15 +45,15 @@ type Resume = (read: () => void) => void;
 
 export class Execution {
   readonly waiters = new ReadWaiters();
+  readonly fitness: Fitness;
   readonly #parts: ExecutionParts;
   readonly #random: Random;
-  readonly #fit: ApplicationFit;
   readonly #newestFormats: Circumstances["newestFormats"];
 
   constructor(parts: ExecutionParts) {
     this.#parts = parts;
     this.#random = new Random(parts.config.suite);
-    this.#fit = new ApplicationFit(parts.config.app);
+    this.fitness = new Fitness(parts.config);
     const { isEmbedded, release = THIS_RELEASE } = parts.config;
     this.#newestFormats = isEmbedded ? { formats: release.formats, release: release.name } : undefined;
   }
@@ -119,8 +119,8 @@ export class Execution {
    */
   circumstances(route: GuardedRoute, state: Reader, request: RoutedRequest, nowMs: number): Circumstances {
     const now = this.#parts.machine.timeOfDay(nowMs);
-    const fit = route.right.sender === "user" ? this.#fit.in(state) : "fits";
-    if (fit !== "fits") throw unfit(fit);
+    const fit = route.right.sender === "user" ? this.fitness.in(state) : "fits";
+    if (fit !== "fits") throw unfit(fit, this.#parts.config);
     const isOpen = route.description?.isOpen ?? true;
     const caller = route.right.sender === "user" ? this.identify(state, request, isOpen, nowMs) : undefined;
     const { config, machine } = this.#parts;
@@ -185,10 +185,14 @@ export class Execution {
 /** The log already has this failure. */
 class Explained extends RequestError {}
 
-function unfit(fit: Fit): RequestError {
-  const what =
-    fit === "behind"
-      ? "This node has an earlier application, which does not fit the data"
-      : "The data is being changed for a new application";
-  return new RequestError("no-primary", `${what}. Send this request to another node, or again a little later.`);
+const UNFIT = {
+  other: "This node does not have the application of the ledger",
+  behind: "This node has an earlier application, which does not fit the data",
+  ahead: "The data is being changed for a new application",
+};
+
+function unfit(fit: keyof typeof UNFIT, { isEmbedded }: CoreConfig): RequestError {
+  // A folder has no other node that could answer.
+  if (fit === "other" && isEmbedded) return new RequestError("not-found", `${UNFIT.other}. Give that application.`);
+  return new RequestError("no-primary", `${UNFIT[fit]}. Send this request to another node, or again a little later.`);
 }

@@ -7,13 +7,13 @@ import type { NodeParts } from "./node-parts.js";
 
 /** @returns a check that throws RequestError `unauthenticated`, `forbidden` or `overloaded`. */
 export function inspectorCheck(parts: NodeParts): (request: RoutedRequest, path: string, nowMs: number) => void {
-  const { config, log, callers, execution } = parts;
+  const { log, callers, execution } = parts;
   const requirePass = passCheck(parts);
 
   return (request, path, nowMs) => {
-    const { inspect } = config.app;
-    if (typeof inspect !== "function") return;
     const state = log.store.read("latest");
+    const inspect = execution.fitness.inspectRule(state);
+    if (typeof inspect !== "function") return;
     const id = callers.idOf(request.callerCertificate);
     if (id !== undefined) {
       const status = state.map(nodeInfos).get(id)?.status;

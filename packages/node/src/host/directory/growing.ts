@@ -3,7 +3,7 @@ import type { Reader } from "@sealane/kv";
 import { safeText } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { migrationProgress } from "../../app/migrations.js";
-import { recordsApp } from "../../app/records-app.js";
+import { type AppClaim, mayRun, otherAppText } from "../../app/ownership.js";
 import { nameOf } from "../../base/routing.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
@@ -14,10 +14,14 @@ const NAMED_MAX = 3;
  * @returns whether the directory was embedded so far.
  * @throws NodeError `other-app`, `not-public`.
  */
-export async function requireMayGrow(dataDir: DataDir, app: App, isConfirmed: boolean): Promise<boolean> {
+export async function requireMayGrow(
+  dataDir: DataDir,
+  { app, appClaim }: { readonly app: App; readonly appClaim: AppClaim },
+  isConfirmed: boolean,
+): Promise<boolean> {
   const before = await dataDir.readEmbedded();
   if (before === undefined) return false;
-  requireSameApp(dataDir, before, app);
+  requireSameApp(dataDir, before, appClaim);
   const open = openPartsOf(app);
   if (isConfirmed || open.length === 0) return true;
   const more = open.length > NAMED_MAX ? ` and ${open.length - NAMED_MAX} more` : "";
@@ -27,14 +31,11 @@ export async function requireMayGrow(dataDir: DataDir, app: App, isConfirmed: bo
 }
 
 /**
- * A program may begin with records, and get an application later.
+ * @param before - The name in `embedded.json`. A ledger of a release before 0.6.0 has no other.
  * @throws NodeError `other-app`.
  */
-export function requireSameApp({ path }: DataDir, before: string, app: App): void {
-  const name = nameInFolder(app);
-  if (before === name || before === recordsApp.name) return;
-  const what = `The ledger in ${path} belongs to the application "${safeText(before)}", and not to "${safeText(name)}"`;
-  throw new NodeError("other-app", `${what}. Give that one. If you have renamed it, change embedded.json there.`);
+export function requireSameApp({ path }: DataDir, before: string, { name, names }: AppClaim): void {
+  if (!mayRun(names, before)) throw new NodeError("other-app", otherAppText(`The ledger in ${path}`, before, name));
 }
 
 /**
@@ -57,11 +58,6 @@ export function requireMigrations({ path }: DataDir, state: Reader, { migrations
       ? later
       : `but this application has "${safeText(other)}" there. Keep the names and their order, and add new ones at the end`;
   throw new NodeError("other-app", `${what}, ${why}.`);
-}
-
-/** Only the default application has its name, so that no other one passes for it. */
-export function nameInFolder({ name, routes }: App): string {
-  return name === recordsApp.name && routes !== recordsApp.routes ? `${name} (not the default)` : name;
 }
 
 function openPartsOf({ routes, inspect, browse }: App): string[] {

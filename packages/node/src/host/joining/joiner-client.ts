@@ -1,6 +1,7 @@
 /** Asks a service to let this node join, until its members have voted (docs/spec/ledger.md §12). */
 import { setTimeout as delay } from "node:timers/promises";
 import { type JoinedNetwork, type JoinRequest, parseErrorAnswer, parseJoinResponse } from "@sealane/wire/api";
+import type { JoinerApp } from "@sealane/wire/internal";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
 import { RELEASE } from "../shared/release.js";
@@ -22,6 +23,7 @@ export interface JoinOptions extends Asker {
   /** The nodes to ask in turn while `url` does not answer. */
   readonly others?: readonly string[];
   readonly request: JoinRequest;
+  readonly app?: JoinerApp;
 }
 
 /**
@@ -75,18 +77,18 @@ async function ask(options: JoinOptions, client: NodeClient): Promise<JoinedNetw
   }
 }
 
-/** An attested node names its release. A node of 0.3.0 refuses that parameter as malformed. */
-async function send({ url, request }: JoinOptions, client: NodeClient, signal: AbortSignal): Promise<NodeAnswer> {
-  const path = `/node/join?formats=${RELEASE.formats}`;
-  if (request.quoteInfo !== undefined) {
-    const answer = await client.ask(
-      new URL(`${path}&release=${encodeURIComponent(RELEASE.name)}`, url),
-      signal,
-      request,
-    );
-    if (answer.status !== 400) return answer;
+/**
+ * Earlier releases refuse a parameter that they do not know as malformed. Then this node asks again
+ * without the newest one: `app` came with 0.6.0, and the `release` of an attested node with 0.4.0.
+ */
+async function send({ url, request, app }: JoinOptions, client: NodeClient, signal: AbortSignal): Promise<NodeAnswer> {
+  const parameters = [`formats=${RELEASE.formats}`];
+  if (request.quoteInfo !== undefined) parameters.push(`release=${encodeURIComponent(RELEASE.name)}`);
+  if (app !== undefined) parameters.push(`app=${encodeURIComponent(JSON.stringify(app))}`);
+  for (; ; parameters.pop()) {
+    const answer = await client.ask(new URL(`/node/join?${parameters.join("&")}`, url), signal, request);
+    if (answer.status !== 400 || parameters.length === 1) return answer;
   }
-  return client.ask(new URL(path, url), signal, request);
 }
 
 function oldService(url: string): NodeError {

@@ -13,7 +13,7 @@ export type NodeErrorCode =
    * directory.
    */
   | "data-dir-in-use"
-  /** The folder belongs to another application. Give that one. */
+  /** The ledger belongs to another application. Give that one. */
   | "other-app"
   /** The folder belongs to a service with ports. Use `connect` in place of `open`. */
   | "not-embedded"
@@ -114,7 +114,7 @@ export function asNodeError(error: unknown): NodeError {
   if (!(error instanceof FaultError)) {
     return new NodeError("fault", "The node failed because of a bug. Please report it.", { cause: error });
   }
-  const isOwnCode = error.code === "release-too-old" || error.code === "application-too-new";
-  const code = isOwnCode ? error.code : "fault";
-  return new NodeError(code, error.message, { cause: error });
+  const { code } = error;
+  const isOwnCode = code === "release-too-old" || code === "application-too-new" || code === "other-app";
+  return new NodeError(isOwnCode ? code : "fault", error.message, { cause: error });
 }

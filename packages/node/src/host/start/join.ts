@@ -9,6 +9,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { base64, type Seqno, seqno } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
+import type { JoinerApp } from "@sealane/wire/internal";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { askNetwork, otherUrls } from "../joining/ask-network.js";
 import { fetchSnapshot } from "../joining/fetch-snapshot.js";
@@ -155,7 +156,7 @@ export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: 
     const request = { ...requestOf(site), ...(startupSeqno !== undefined && { startupSeqno }) };
     oldest = seqno((snapshot?.seqno ?? 0) + 1);
     try {
-      const network = await joinService({ ...asker, url, others, request });
+      const network = await joinService({ ...asker, url, others, request, app: appOf(site) });
       site.problems.worked(START);
       const [asked, found] = [serviceCertificate, network.serviceCertificate].map((pem) => readService(suite, pem).id);
       if (!isBack && asked !== found) throw new NodeError("wrong-service", NEW_KEY);
@@ -204,6 +205,10 @@ function requestOf({ keys, record }: Joiner) {
   const publicKey = base64(keys.keyPair.publicKey.spki);
   const quote = keys.attested && { quoteInfo: keys.attested.quote };
   return { publicKey, encryptionKey: keys.encryption.publicKey, nodeAddress, apiAddress, ...quote };
+}
+
+function appOf({ settings: { app, appClaim } }: Joiner): JoinerApp {
+  return { ...(appClaim.names && { names: appClaim.names }), migrations: app.migrations.length };
 }
 
 function doesNotOpen({ name }: SnapshotName): NodeError {

@@ -6,6 +6,8 @@ import { nativeSuite as suite, nativeTokenSignatures as tokens } from "@sealane/
 import type { LedgerSecret } from "@sealane/ledger";
 import type { BackupPlace, RestorePlan } from "@sealane/ledger/backup";
 import type { App } from "../../app/app.js";
+import { claimOf } from "../../app/app-claim.js";
+import type { AppClaim } from "../../app/ownership.js";
 import { recordsApp } from "../../app/records-app.js";
 import { defaultTimeouts, NODE_DEFAULTS } from "../../base/defaults.js";
 import type { NodeEvent } from "../../base/events.js";
@@ -156,7 +158,11 @@ export interface NodeOptions extends Voting {
   readonly api?: ListenOptions;
   /** Where web pages connect. Give it at each start. Default: nowhere. */
   readonly web?: WebOptions;
-  /** The application. Must be the same on all nodes. Default: JSON records by key. */
+  /**
+   * The application. Must be the same on all nodes. Default: JSON records by key, which anybody may
+   * read and write. A ledger that has run another application refuses that default, unless you give
+   * `recordsApp` here.
+   */
   readonly app?: App;
   /**
    * How long a backup waits at most for a silent primary. Default 1,500 ms, for a local network.
@@ -229,6 +235,7 @@ export interface Settings
     Pick<NodeOptions, "archives" | "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
   /** Where another node is. A node that has moved needs it if the others have moved too. */
   readonly otherUrl: string | undefined;
+  readonly appClaim: AppClaim;
   readonly cacheBytes: number;
   /** Whether the node runs under SEV-SNP, where its host must learn none of its data. */
   readonly isProtected: boolean;
@@ -280,6 +287,7 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
     ...rest,
     // Each event leaves the node through this function.
     ...(isProtected && observer && { observer: (event: NodeEvent) => observer(quietEvent(event)) }),
+    appClaim: claimOf(given.app),
     isProtected,
     cacheBytes,
     suite,

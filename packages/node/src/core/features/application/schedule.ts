@@ -10,7 +10,6 @@ import type { Store } from "@sealane/kv";
 import type { WriteSet } from "@sealane/wire";
 import { atOnce } from "../../../app/at-once.js";
 import { beginWithEnds, nextEndMs, removeEnded } from "../../../app/expiry.js";
-import { ApplicationFit } from "../../../app/migrations.js";
 import { applicationWrites } from "../../../app/own-writes.js";
 import { Random } from "../../../app/random.js";
 import { type Scheduled, scheduledRuns } from "../../../app/schedule.js";
@@ -26,9 +25,8 @@ import type { NodeParts } from "../../requests/node-parts.js";
  */
 const STEP_BACK_MS = 60_000;
 
-export function schedule({ config: { app, suite }, outputs }: NodeParts): Duty {
+export function schedule({ config: { app, suite }, outputs, execution }: NodeParts): Duty {
   const all = Object.entries(app.scheduled);
-  const fit = new ApplicationFit(app);
   const random = new Random(suite);
   // A clock that is ahead would end entries too early.
   const duty = { needsClock: true, dueAt: 0, take };
@@ -36,7 +34,7 @@ export function schedule({ config: { app, suite }, outputs }: NodeParts): Duty {
   function take(store: Store, now: number): WriteSet {
     duty.dueAt = nextEndMs(store);
     if (duty.dueAt <= now) return removeEnded(store, now);
-    if (fit.in(store.read("latest")) !== "fits") return [];
+    if (execution.fitness.in(store.read("latest")) !== "fits") return [];
     for (const [name, scheduled] of all) {
       const dueMs = store.read("latest").map(scheduledRuns).get(name)?.dueMs;
       const latestMs = now + scheduled.everyMs + Math.max(scheduled.everyMs, STEP_BACK_MS);

@@ -8,8 +8,9 @@
  */
 
 import { pemEncode } from "@sealane/crypto";
-import { base64, equalBytes, fromBase64, type NodeId, type Seqno, seqno } from "@sealane/wire";
+import { base64, equalBytes, fromBase64, type NodeId, type Seqno, seqno, utf8 } from "@sealane/wire";
 import { type JoinRequest, type JoinResponse, parseExactJson, parseJoinRequest } from "@sealane/wire/api";
+import { parseJoinerApp } from "@sealane/wire/internal";
 import type { RoutedRequest } from "../../../app/accept.js";
 import { conflict, RequestError } from "../../../base/errors.js";
 import { type Answer, guard, jsonAnswer } from "../../../base/request.js";
@@ -127,6 +128,7 @@ export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handl
         remoteAddress,
         isExpected: admission !== undefined || waiting.isReserved(id),
         release: query.release,
+        app: query.app === undefined ? undefined : parseJoinerApp(parseExactJson(utf8(query.app))),
       };
       admit.checkRequest(latest, id, request, sender, machine.timeOfDay(nowMs));
     }
@@ -188,7 +190,7 @@ export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handl
     };
   }
 
-  return { type: "later", parameters: ["formats", "release"], run };
+  return { type: "later", parameters: ["formats", "release", "app"], run };
 }
 
 function tooOld({ startupSeqno = seqno(0) }: JoinRequest): RequestError {

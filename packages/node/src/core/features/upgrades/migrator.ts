@@ -9,7 +9,7 @@ import type { WriteSet } from "@sealane/wire";
 import type { UpgradeState } from "@sealane/wire/api";
 import { beginWithEnds } from "../../../app/expiry.js";
 import { recordRun } from "../../../app/migration-runs.js";
-import { ApplicationFit, migrateOn, migrationProgress } from "../../../app/migrations.js";
+import { migrateOn, migrationProgress } from "../../../app/migrations.js";
 import { applicationWrites } from "../../../app/own-writes.js";
 import { Random } from "../../../app/random.js";
 import { failureText } from "../../../base/errors.js";
@@ -20,8 +20,7 @@ import { FORMATS_WITH_MIGRATIONS } from "../../state/formats.js";
 
 export type Migrator = ReturnType<typeof migratorOf>;
 
-export function migratorOf({ config: { app, suite, development }, outputs }: NodeParts) {
-  const fitness = new ApplicationFit(app);
+export function migratorOf({ config: { app, suite, development }, outputs, execution: { fitness } }: NodeParts) {
   const random = new Random(suite);
   /**
    * Why the next migration failed on this primary. It would fail again, so the node tries it only

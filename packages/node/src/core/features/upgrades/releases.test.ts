@@ -4,6 +4,7 @@ import { members, suite, World } from "../../../../test/core/governance-world.js
 import { recordsApp } from "../../../app/records-app.js";
 import { OutputQueue } from "../../../base/outputs.js";
 import { formatsIn } from "../../../base/tables.js";
+import { Fitness } from "../../requests/fitness.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { FORMATS_NEWEST } from "../../state/formats.js";
 import { migratorOf } from "./migrator.js";
@@ -53,7 +54,8 @@ class Bench {
     } as const;
     // Only these parts of the log are used.
     const settings = { ...config, upgradeAfterMs: 10_000, replaceAfterMs: 5_000 };
-    const parts = { config: settings, log, outputs: this.#outputs } as unknown as NodeParts<BindOutput>;
+    const execution = { fitness: new Fitness(settings) };
+    const parts = { config: settings, log, execution, outputs: this.#outputs } as unknown as NodeParts<BindOutput>;
     this.releases = new Releases(parts, migratorOf(parts));
   }
 

@@ -64,7 +64,7 @@ export class Releases implements Duty {
   #nowMs = 0;
   /** When to look again whether there is something to do. */
   #lookMs = Number.NEGATIVE_INFINITY;
-  /** The primary that has this node's last report, and when it gets the next one. */
+  /** The primary and the news of this node's last report, and when the next one is due. */
   #reportedTo: string | undefined;
   #reportMs = 0;
   /** On the primary: the formats that all nodes know, since when, and whether they must bind. */
@@ -116,7 +116,7 @@ export class Releases implements Duty {
       this.#reportedTo = undefined;
       return undefined;
     }
-    const to = `${view} ${primary}`;
+    const to = `${view} ${primary} ${this.#canLead}`;
     if (this.#reportedTo === to && nowMs < this.#reportMs) return undefined;
     this.#reportedTo = to;
     this.#reportMs = nowMs + this.#everyMs;
@@ -188,7 +188,13 @@ export class Releases implements Duty {
 
   get #ownReport(): NodeRelease {
     const { name, formats } = this.#own;
-    return { release: name, formats, boundTo: this.#boundTo, migrations: this.#config.app.migrations.length };
+    const migrations = this.#config.app.migrations.length;
+    return { release: name, formats, boundTo: this.#boundTo, migrations, ...(!this.#canLead && { canLead: false }) };
+  }
+
+  get #canLead(): boolean {
+    const fit = this.#migrator.fitness.in(this.#log.store.read("latest"));
+    return fit === "fits" || fit === "ahead" || this.#migrator.fitness.claim.isVisitor === true;
   }
 
   /** A node that was removed takes part until the service no longer needs it. */
@@ -244,12 +250,12 @@ export class Releases implements Duty {
     if (this.#migrator.canRun(latest)) return;
     const { done, current } = migrationProgress(latest);
     const begun = done.length + Number(current !== undefined);
-    const isBehind = this.#migrator.fitness.in(latest) === "behind";
+    const isBehind = !this.#canLead;
     // A spare cannot lead.
     const voters = this.#log.replica.configurations.at(-1)?.nodes ?? [];
     const able = voters.find((id) => {
-      const migrations = this.#releaseOf(id, nowMs)?.migrations;
-      if (id === this.#config.id || migrations === undefined) return false;
+      const { migrations, canLead = true } = this.#releaseOf(id, nowMs) ?? {};
+      if (id === this.#config.id || migrations === undefined || !canLead) return false;
       // If a migration cannot run here, only a node without it can help.
       return isBehind ? migrations >= begun : migrations === done.length && current === undefined;
     });

@@ -6,15 +6,18 @@ import type { NodeParts } from "../../requests/node-parts.js";
 import { assertMayMigrate } from "../../state/formats.js";
 import { nodeInfos } from "../../state/tables.js";
 import { migratorOf } from "./migrator.js";
+import { ownership } from "./ownership.js";
 import { type BindOutput, Releases } from "./releases.js";
 
 export function upgrades(parts: NodeParts<BindOutput>): Feature & { state(): UpgradeState } {
   const { config, log, forwarder } = parts;
   const migrator = migratorOf(parts);
   const releases = new Releases(parts, migrator);
+  const owner = ownership(parts, migrator);
   return {
     state: () => releases.state(),
-    duties: [migrator, releases],
+    admit: owner.admit,
+    duties: [owner.duty, migrator, releases],
     waiting: [releases],
     routes: {
       "GET /node/upgrade": { type: "read", run: () => releases.state() },
@@ -30,11 +33,13 @@ export function upgrades(parts: NodeParts<BindOutput>): Feature & { state(): Upg
     },
     on: {
       start() {
+        owner.assertMayStart();
         if (config.start.type === "resume") assertMayMigrate(log.store.read("latest"), config.app);
       },
       bound: ({ formats }) => releases.handleBound(formats),
       flush(_, nowMs) {
         if (log.standing.isRetired) return;
+        owner.look();
         releases.handleTurn(nowMs);
         const report = releases.takeReport(nowMs);
         if (report !== undefined)

@@ -1,0 +1,22 @@
+/** Says under which names an application runs a ledger. `ownership.ts` has the rules. */
+import type { App } from "./app.js";
+import { type AppClaim, DEFAULT_APP } from "./ownership.js";
+import { recordsApp } from "./records-app.js";
+
+/** @param app - Undefined if the operator has given none. */
+export function claimOf(app: App | undefined): AppClaim {
+  if (app === undefined) return { name: DEFAULT_APP, names: [DEFAULT_APP] };
+  if (isDefault(app)) return { name: DEFAULT_APP, names: undefined };
+  return { name: ownName(app.name), names: [app.name, ...(app.formerNames ?? [])].map(ownName) };
+}
+
+/** A copy of the default application that knows callers is another application. */
+function isDefault({ name, routes, authenticate, inspect }: App): boolean {
+  const isOpen = authenticate.length === 0 && inspect === recordsApp.inspect;
+  return name === DEFAULT_APP && routes === recordsApp.routes && isOpen;
+}
+
+/** Only the default application has its name, so that no other one passes for it. */
+function ownName(name: string): string {
+  return name === DEFAULT_APP ? `${name} (not the default)` : name;
+}

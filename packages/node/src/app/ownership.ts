@@ -1,0 +1,82 @@
+/**
+ * A ledger remembers its application by name, and a node with another one does not run it
+ * (docs/spec/node.md §7). Otherwise one forgotten option would put the default application,
+ * which lets everybody in, in front of the data.
+ */
+import { type Reader, type Transaction, u64, utf8Text } from "@sealane/kv";
+import { MIGRATIONS_TABLE } from "@sealane/ledger/internal";
+import { fromUtf8, safeText } from "@sealane/wire";
+import { SINGLE } from "../base/tables.js";
+
+/** The name of the default application, and of its only map. */
+export const DEFAULT_APP = "records";
+
+const TABLE = "public:sealane.service.application";
+const KEY = u64.encode(SINGLE);
+
+/** The maps of Sealane itself. */
+const OF_SEALANE = /^(public:)?(ccf|sealane)\./;
+/** The default application never writes these. */
+const OF_AN_APP = [MIGRATIONS_TABLE, "sealane.schedule", "public:sealane.gov.issuers"];
+const USERS = "public:sealane.gov.users";
+
+/** What a node says about its application. */
+export interface AppClaim {
+  /** What a ledger records. */
+  readonly name: string;
+  /**
+   * The applications whose ledgers it runs: its own name, and then its former ones. Undefined if
+   * the operator has asked for the default application by name, which then runs any ledger.
+   */
+  readonly names: readonly string[] | undefined;
+  /** The node only looks into a folder. It opens any ledger, and records nothing. */
+  readonly isVisitor?: boolean;
+}
+
+/** Null stands for an application that is not the default one, but whose name is unknown. */
+export type Owner = string | null;
+
+/** @param hasPorts - Without ports, users guard nothing, so they show no application. */
+export function ownerOf(state: Reader, hasPorts: boolean): Owner {
+  const recorded = recordedApp(state);
+  if (recorded !== undefined) return recorded;
+  // Releases before 0.6.0 have recorded no name, so the data must tell.
+  const isSign = (map: string): boolean =>
+    OF_SEALANE.test(map) ? OF_AN_APP.includes(map) || (hasPorts && map === USERS) : map !== DEFAULT_APP;
+  return state.maps().some(isSign) ? null : DEFAULT_APP;
+}
+
+export function recordedApp(state: Reader): string | undefined {
+  const bytes = state.get(TABLE, KEY);
+  return bytes && fromUtf8(bytes);
+}
+
+/** Any application may take over from the default one. */
+export function mayRun(names: AppClaim["names"], owner: Owner): boolean {
+  if (names === undefined || owner === DEFAULT_APP) return true;
+  return owner === null ? names[0] !== DEFAULT_APP : names.includes(owner);
+}
+
+/** The default application never replaces the name of another one, so a ledger stays protected. */
+export function nameAfter({ name, isVisitor }: AppClaim, before: string | undefined): string {
+  return isVisitor || name === DEFAULT_APP ? (before ?? name) : name;
+}
+
+/** Writes the name of the application, if it has changed. `mayRun` must hold. */
+export function recordApp(tx: Transaction, claim: AppClaim): void {
+  const before = recordedApp(tx);
+  const name = nameAfter(claim, before);
+  if (name !== before) tx.put(TABLE, KEY, utf8Text.encode(name));
+}
+
+/** @param subject - What belongs to `owner`, such as "The ledger". */
+export function otherAppText(subject: string, owner: Owner, name: string): string {
+  const whose = owner === null ? "an application of its own" : `the application "${safeText(owner)}"`;
+  const give = "Give that one with --app (in a program: app).";
+  if (name === DEFAULT_APP) {
+    const named = `To let everybody in, ask for the default one: --app ${DEFAULT_APP} (in a program: app: recordsApp).`;
+    return `${subject} belongs to ${whose}, and none was given. ${give} ${named}`;
+  }
+  const renamed = "If you have renamed it, put its earlier name into `formerNames` of `defineApp`.";
+  return `${subject} belongs to ${whose}, and not to "${safeText(name)}". ${give} ${renamed}`;
+}
