@@ -1,4 +1,5 @@
 /** The state of a folder is larger than its cache, and things happen to `pages.cache`. */
+import { createDecipheriv, createHmac, createPrivateKey } from "node:crypto";
 import fs from "node:fs";
 import {
   cp,
@@ -206,4 +207,26 @@ test("a program without an observer is warned of a new page file, and of damage 
 
 test.each([0, 64, 1.5e6 + 0.5, "64"])("the cache size %j is refused", async (size) => {
   await expect(open(await newFolder(), { cacheBytes: size })).rejects.toThrow(/cacheBytes must be a whole number/);
+});
+
+test("the key of the page file needs the node key and a ledger secret", async () => {
+  const folder = await fill(await newFolder(), 1);
+  const { nodeKey, ledgerSecrets } = JSON.parse(await readFile(join(folder, "node.private.json"), "utf8"));
+  const hmac = (key, ...parts) => createHmac("sha256", key).update(Buffer.concat(parts)).digest();
+  const pkcs8 = createPrivateKey(nodeKey).export({ format: "der", type: "pkcs8" });
+  const head = (await readFile(pagesIn(folder))).subarray(4_096 + 16);
+  const opens = (key) => {
+    const aad = Buffer.alloc(12).fill(1, 0, 1);
+    const cipher = createDecipheriv("aes-256-gcm", key, head.subarray(0, 12)).setAuthTag(head.subarray(12, 28));
+    cipher.setAAD(aad).update(head.subarray(28, 28 + 24));
+    try {
+      return cipher.final().length === 0;
+    } catch {
+      return false;
+    }
+  };
+  // A quantum computer finds the node key from the certificate.
+  expect(opens(hmac("sealane page file", pkcs8))).toBe(false);
+  const secret = hmac("sealane page file", Buffer.from(ledgerSecrets[0].key, "base64"), pkcs8);
+  expect(opens(hmac(secret, Buffer.from("sealane page key"), Buffer.alloc(4)))).toBe(true);
 });

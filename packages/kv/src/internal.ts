@@ -4,3 +4,4 @@ export type { CacheState, CheckpointSteps } from "./paged/paged-state.js";
 export { NoRoomError } from "./paged/ranked-copy.js";
 export type { IndexWork } from "./paged/stored-indexes.js";
 export { LostPageError, PageFile, type PageStorage } from "./pages/page-file.js";
+export { PageKeys } from "./pages/page-keys.js";

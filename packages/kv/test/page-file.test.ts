@@ -1,7 +1,7 @@
 import { hex, seqno, utf8, view } from "@sealane/wire";
 import { describe, expect, test } from "vitest";
 import { json, map, utf8Text } from "../src/index.js";
-import { LostPageError, NoRoomError } from "../src/internal.js";
+import { LostPageError, NoRoomError, PageFile } from "../src/internal.js";
 import { Disk, notes, PowerCut, World } from "./paged-world.js";
 
 const SLOT = 4_096;
@@ -108,10 +108,31 @@ describe("a store gives no wrong answer", () => {
   });
 
   test("and copies of a folder use no nonce twice, and show no value", () => {
-    const nonces = [first, own, twin].flatMap(({ disk }) => disk.nonces);
+    const nonces = [first, own, twin].flatMap(({ disk }) => disk.sealed.map(({ nonce }) => nonce));
     expect(new Set(nonces).size).toBe(nonces.length);
     expect(["secret", "aaaaaaaa", "key 1", "notes"].filter((text) => own.disk.bytes.includes(text))).toEqual([]);
   });
+});
+
+test("a machine that is put back with its memory seals other pages with other nonces", () => {
+  const [first, second] = ["one value", "the other"].map((text) => {
+    const disk = Object.assign(new Disk(), { randomBytes: (length) => new Uint8Array(length).fill(7) });
+    const file = new PageFile(disk);
+    file.write({ slot: 2, version: file.nextVersion() }, Buffer.from(text));
+    return disk.sealed[0];
+  });
+  expect(first.key).toBe(second.key);
+  expect(first.nonce).not.toBe(second.nonce);
+});
+
+test("each process has a key of its own, and takes another one after 2^24 pages", () => {
+  const disk = new Disk();
+  const refs = [new PageFile(disk), new PageFile(disk)].map((file, slot) => ({ slot, version: file.nextVersion() }));
+  refs.push({ slot: 2, version: (refs[1].version + 2 ** 24) % 2 ** 48 });
+  for (const ref of refs) new PageFile(disk).write(ref, Buffer.from("page"));
+  expect(new Set(disk.sealed.map(({ key }) => key)).size).toBe(3);
+  const later = new PageFile(Object.assign(new Disk(), { bytes: disk.bytes }));
+  expect(refs.map((ref) => Buffer.from(later.read(ref, 4)).toString())).toEqual(["page", "page", "page"]);
 });
 
 test("the host hears of a lost page, even if the caller catches the error", () => {

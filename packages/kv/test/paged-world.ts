@@ -1,11 +1,11 @@
 /** A store with a page file in memory, beside a model of its maps. */
-import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
+import { createCipheriv, createDecipheriv, createHash, createHmac, randomBytes } from "node:crypto";
 import { fromUtf8, seqno, utf8, view } from "@sealane/wire";
 import { expect } from "vitest";
 import { map, Store, utf8Text } from "../src/index.js";
-import { PageFile, readCheckpoint } from "../src/internal.js";
+import { PageFile, PageKeys, readCheckpoint } from "../src/internal.js";
 
-const KEY = randomBytes(32);
+const SECRET = randomBytes(32);
 const SECTOR = 512;
 
 export const notes = map("notes", {
@@ -16,23 +16,19 @@ export const notes = map("notes", {
 
 export class PowerCut extends Error {}
 
-export class Disk {
-  bytes = Buffer.alloc(0);
-  durable = Buffer.alloc(0);
-  /** The power fails after this many more writes and syncs. */
-  stepsLeft = Number.POSITIVE_INFINITY;
-  isFull = false;
-  losses = [];
-  nonces = [];
-  randomBytes = (length) => new Uint8Array(randomBytes(length));
-  key = {
-    seal: (nonce, aad, plaintext) => {
-      this.nonces.push(Buffer.from(nonce).toString("hex"));
-      const cipher = createCipheriv("aes-256-gcm", KEY, nonce).setAAD(aad);
+const sha256 = (...parts) => createHash("sha256").update(Buffer.concat(parts)).digest();
+const hmacSha256 = (key, message) => createHmac("sha256", key).update(message).digest();
+
+function aeadOf(key, sealed) {
+  return {
+    seal(nonce, aad, plaintext) {
+      const text = sha256(aad, plaintext).toString("hex");
+      sealed.push({ key: key.toString("hex"), nonce: Buffer.from(nonce).toString("hex"), text });
+      const cipher = createCipheriv("aes-256-gcm", key, nonce).setAAD(aad);
       return { ciphertext: Buffer.concat([cipher.update(plaintext), cipher.final()]), tag: cipher.getAuthTag() };
     },
     open(nonce, aad, ciphertext, tag) {
-      const cipher = createDecipheriv("aes-256-gcm", KEY, nonce).setAAD(aad).setAuthTag(tag);
+      const cipher = createDecipheriv("aes-256-gcm", key, nonce).setAAD(aad).setAuthTag(tag);
       try {
         return new Uint8Array(Buffer.concat([cipher.update(ciphertext), cipher.final()]));
       } catch {
@@ -40,6 +36,19 @@ export class Disk {
       }
     },
   };
+}
+
+export class Disk {
+  bytes = Buffer.alloc(0);
+  durable = Buffer.alloc(0);
+  /** The power fails after this many more writes and syncs. */
+  stepsLeft = Number.POSITIVE_INFINITY;
+  isFull = false;
+  losses = [];
+  /** The key and nonce of each page that was sealed, and a digest of its text. */
+  sealed = [];
+  randomBytes = (length) => new Uint8Array(randomBytes(length));
+  key = new PageKeys({ sha256, hmacSha256, aead: (key) => aeadOf(Buffer.from(key), this.sealed) }, SECRET);
 
   constructor(cacheBytes = 4 * 4_096) {
     this.cacheBytes = cacheBytes;

@@ -75,6 +75,7 @@ function newestHead(file: PageFile): Head | undefined {
     throw new LostPageError(`it cannot be read: ${errorMessage(cause)}`, { cause });
   }
   const heads = found.flatMap((bytes) => (typeof bytes === "string" ? [] : decodeHead(new Reader(bytes))));
+  if (heads.length === 0 && found.includes("old")) throw new LostPageError("release 0.5.0 has written it");
   if (heads.length > 0 || !found.includes("invalid")) return heads.sort((a, b) => b.number - a.number)[0];
   throw new LostPageError("it is damaged, or belongs to another node or release");
 }

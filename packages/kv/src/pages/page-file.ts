@@ -3,34 +3,38 @@
  * §4.4). A page begins at the start of its first slot:
  *
  *     page:  nonce (12 bytes) | tag (16 bytes) | ciphertext
- *     head:  "sealane pages 1\n" | a page with the version 0
+ *     head:  "sealane pages 2\n" | a page with the version 0
  *
  * The tag also covers the page's slot and its version, which the file does not contain. Only the
  * page that points to it has the version. So a page from another place, an earlier time or a copied
- * folder does not open, although the same key has encrypted it.
+ * folder does not open.
  *
- * Versions and nonces count up from random values, so nothing has to be remembered across a crash.
+ * Versions count up from a random value, so nothing has to be remembered across a crash.
  */
 import { equalBytes, errorMessage, utf8 } from "@sealane/wire";
 import { setU32 } from "@sealane/wire/codec";
 
-const NONCE_BYTES = 12;
+export const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 export const SEAL_BYTES = NONCE_BYTES + TAG_BYTES;
 /** File systems read and write blocks of this size. */
 export const SLOT_BYTES = 4_096;
 const ZEROS = new Uint8Array(SLOT_BYTES);
 const VERSIONS = 2 ** 48;
-const MAGIC = utf8("sealane pages 1\n");
+const MAGIC = utf8("sealane pages 2\n");
+/** Release 0.5.0 derived its one key from the node key alone. Such a file is built again. */
+const OLD_MAGIC = utf8("sealane pages 1\n");
 
 /** What the host gives a store, so that it can hold more than its memory. No call may wait long. */
 export interface PageStorage {
   /** How many bytes of pages stay in memory. */
   readonly cacheBytes: number;
-  /** AES-256-GCM with a key that encrypts nothing else. */
+  /** AES-256-GCM with keys that encrypt nothing else. `PageKeys` has this form. */
   readonly key: {
     seal(nonce: Uint8Array, aad: Uint8Array, plaintext: Uint8Array): { ciphertext: Uint8Array; tag: Uint8Array };
     open(nonce: Uint8Array, aad: Uint8Array, ciphertext: Uint8Array, tag: Uint8Array): Uint8Array | undefined;
+    /** Default: a random nonce. */
+    nonceOf?(aad: Uint8Array, plaintext: Uint8Array): Uint8Array;
   };
   randomBytes(length: number): Uint8Array;
   /** @returns fewer bytes only at the end of the file. They are borrowed until the next call. */
@@ -64,12 +68,10 @@ export class PageFile {
   writes = 0;
   /** u32 slot | u64 version */
   readonly #aad = new Uint8Array(12);
-  readonly #nonce: Uint8Array;
   #version: number;
 
   constructor(storage: PageStorage) {
     this.storage = storage;
-    this.#nonce = storage.randomBytes(NONCE_BYTES);
     this.#version = storage.randomBytes(6).reduce((sum, byte) => 256 * sum + byte, 0);
   }
 
@@ -106,20 +108,19 @@ export class PageFile {
   }
 
   /** @returns "blank" if nobody has written this head. @throws the errors of the storage. */
-  readHead(slot: number, length: number): Uint8Array | "blank" | "invalid" {
+  readHead(slot: number, length: number): Uint8Array | "blank" | "old" | "invalid" {
     const stored = this.storage.read(slot * SLOT_BYTES, MAGIC.length + SEAL_BYTES + length);
     if (stored.every((byte) => byte === 0)) return "blank";
+    if (equalBytes(stored.subarray(0, MAGIC.length), OLD_MAGIC)) return "old";
     if (!equalBytes(stored.subarray(0, MAGIC.length), MAGIC)) return "invalid";
     return this.#open(slot, 0, stored.subarray(MAGIC.length), length) ?? "invalid";
   }
 
   #seal(slot: number, version: number, bytes: Uint8Array): Uint8Array[] {
-    const nonce = this.#nonce;
-    for (let index = NONCE_BYTES - 1; index >= 0; index--) {
-      nonce[index] = (nonce[index] ?? 0) + 1;
-      if (nonce[index] !== 0) break;
-    }
-    const { tag, ciphertext } = this.storage.key.seal(nonce, this.#aadOf(slot, version), bytes);
+    const { key } = this.storage;
+    const aad = this.#aadOf(slot, version);
+    const nonce = key.nonceOf?.(aad, bytes) ?? this.storage.randomBytes(NONCE_BYTES);
+    const { tag, ciphertext } = key.seal(nonce, aad, bytes);
     this.writes += 1;
     return [nonce, tag, ciphertext];
   }
@@ -138,6 +139,11 @@ export class PageFile {
     setU32(this.#aad, 8, Math.floor(version / 2 ** 32));
     return this.#aad;
   }
+}
+
+/** @returns the upper 24 bits of the version in the additional data of a page. */
+export function upperVersionIn(aad: Uint8Array): number {
+  return (aad[7] ?? 0) | ((aad[8] ?? 0) << 8) | ((aad[9] ?? 0) << 16);
 }
 
 /** The page file lacks a page. Drop the store, and build another one from the ledger. */

@@ -3,7 +3,7 @@
  * since the last sync, and loses the others.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { PageFile, type PageStorage } from "@sealane/kv/internal";
+import { PageFile, PageKeys, type PageStorage } from "@sealane/kv/internal";
 import type { NodeCore } from "@sealane/node/core";
 import { concatBytes, type NodeId, utf8 } from "@sealane/wire";
 import { SeededRandom } from "../random.js";
@@ -32,7 +32,7 @@ export class SimulatedPages implements PageStorage {
 
   constructor(suite: CryptoSuite, id: NodeId, cacheBytes: number) {
     this.cacheBytes = cacheBytes;
-    this.key = suite.aead(suite.sha256(utf8(id)));
+    this.key = new PageKeys(suite, suite.sha256(utf8(id)));
     // It has its own numbers, so that a run makes the same other choices without a page file.
     this.#random = new SeededRandom(Number.parseInt(id.slice(0, 8), 16));
     this.file = new PageFile(this);

@@ -12,8 +12,9 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { CryptoSuite, PrivateKey } from "@sealane/crypto";
-import { LostPageError, PageFile, type PageStorage } from "@sealane/kv/internal";
-import { errorCode, utf8 } from "@sealane/wire";
+import { LostPageError, PageFile, PageKeys, type PageStorage } from "@sealane/kv/internal";
+import type { LedgerSecret } from "@sealane/ledger";
+import { concatBytes, errorCode, utf8 } from "@sealane/wire";
 import type { Problems } from "../shared/problems.js";
 import type { DataDir } from "./data-dir.js";
 import { reserveOf } from "./room.js";
@@ -32,12 +33,14 @@ const BUFFER_BYTES = 16 * 1024;
 
 export class NodePages implements PageStorage {
   readonly cacheBytes: number;
-  readonly key: PageStorage["key"];
   readonly randomBytes: PageStorage["randomBytes"];
-  readonly file: PageFile;
   /** Why the store cannot go on, until `discardFrom(0)`. */
   lost: string | undefined;
   onLoss: () => void = () => {};
+  readonly #suite: CryptoSuite;
+  readonly #nodeKey: PrivateKey;
+  readonly #file: PageFile;
+  #keys: PageKeys | undefined;
   readonly #dataDir: DataDir;
   readonly #path: string;
   readonly #oldPath: string;
@@ -53,22 +56,39 @@ export class NodePages implements PageStorage {
   /** Writes up to here need no look at the free room. */
   #allowedBytes = 0;
 
-  /** @param nodeKey - The key of the file comes from it, because it never changes. */
   constructor(dataDir: DataDir, suite: CryptoSuite, nodeKey: PrivateKey, cacheBytes: number, problems: Problems) {
     this.#dataDir = dataDir;
     this.#path = join(dataDir.path, PAGES_FILE);
     this.#oldPath = join(dataDir.path, OLD_FILE);
     this.#problems = problems;
     this.cacheBytes = cacheBytes;
-    const secret = suite.exportPrivateKey(nodeKey);
-    const key = suite.hkdfExtract("SHA-256", KEY_LABEL, secret);
-    this.key = suite.aead(key);
-    for (const bytes of [secret, key]) suite.wipe(bytes);
+    this.#suite = suite;
+    this.#nodeKey = nodeKey;
     this.randomBytes = (length) => suite.randomBytes(length);
-    this.file = new PageFile(this);
+    this.#file = new PageFile(this);
     void dataDir.lost.then(() => {
       this.#isTaken = true;
     });
+  }
+
+  get key(): PageStorage["key"] {
+    if (this.#keys === undefined) throw new TypeError("call `fileFor` before the first page is used");
+    return this.#keys;
+  }
+
+  /**
+   * Derives the secret of the file from two that never change. A quantum computer could find the
+   * node key from its certificate, and a removed node knows the first ledger secret. Nobody else
+   * has both.
+   */
+  fileFor(ledgerSecrets: readonly LedgerSecret[]): PageFile {
+    if (this.#keys !== undefined) return this.#file;
+    const first = ledgerSecrets.reduce((a, b) => (a.from <= b.from ? a : b));
+    const nodeKey = this.#suite.exportPrivateKey(this.#nodeKey);
+    const both = concatBytes(first.key, nodeKey);
+    this.#keys = new PageKeys(this.#suite, this.#suite.hkdfExtract("SHA-256", KEY_LABEL, both));
+    for (const bytes of [nodeKey, both]) this.#suite.wipe(bytes);
+    return this.#file;
   }
 
   read(position: number, length: number): Uint8Array {

@@ -69,6 +69,7 @@ export interface Owner {
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
   const { suite, pages, keyring } = owner;
   const keys = replayKeysOf(owner);
+  const pageFile = pages?.fileFor(keyring.ledgerSecrets);
   const written = (await dataDir.findHardState()) ?? (await hintFor(dataDir, purpose));
   // The host can swap the files of an attested node. So only the primary says what is committed.
   const isNew = dataDir.attestation !== undefined && purpose === "resume";
@@ -80,13 +81,13 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath, dataDir.disk);
     const files = (await directory.list()).filter(({ committed }) => committed);
     // A recovery checks all that it can, because it makes this ledger the truth.
-    const kept = pages && purpose === "resume" ? checkpointIn(pages) : undefined;
+    const kept = pageFile && purpose === "resume" ? (pages?.lost ?? checkpointIn(pageFile)) : undefined;
     const checkpoint = typeof kept === "object" ? kept : undefined;
     const decoder = new Replay(keys, hardState ?? NOTHING_YET);
     const found = await findLedger(dataDir, suite, decoder, files, checkpoint?.seqno);
     const { firstSeqno, lastSeqno } = found;
     const stored = { hardState, firstSeqno, lastSeqno, snapshots: files };
-    const restart = new Restart({ ...keys, pages: pages?.file }, stored, purpose);
+    const restart = new Restart({ ...keys, pages: pageFile }, stored, purpose);
     const whyNot = typeof kept === "object" ? await startAt(kept, restart, found, owner, dataDir) : kept;
     const isAtCheckpoint = checkpoint !== undefined && whyNot === undefined;
     // A new ledger and a small one have no page file, so a missing one is not always worth a word.
@@ -103,7 +104,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       // If it cannot be opened, `contentOf` says why.
       if (((await directory.file(name.name).catch(() => undefined))?.size ?? 0) >= TOLD_SNAPSHOT_BYTES) tell();
       const candidate = { name, digests: new PieceDigests() };
-      const content = await contentOf(directory, candidate, owner, pages?.file);
+      const content = await contentOf(directory, candidate, owner, pageFile);
       used = restart.handleSnapshot(name, content) ? candidate : undefined;
       if (used !== undefined) break;
       skip(name, content instanceof LedgerError ? content.message : "its state does not fit this node");
@@ -176,9 +177,9 @@ function unreadBefore({ seqno: at, owner }: Checkpoint, { candidates }: Restart<
 }
 
 /** @returns undefined if the file has no checkpoint, and a reason if it cannot be used. */
-function checkpointIn(pages: NodePages): Checkpoint | string | undefined {
+function checkpointIn(file: PageFile): Checkpoint | string | undefined {
   try {
-    return pages.lost ?? readCheckpoint(pages.file);
+    return readCheckpoint(file);
   } catch (error) {
     if (error instanceof LostPageError) return error.message;
     throw error;

@@ -60,7 +60,8 @@ export async function begin(site: Site, parts: Omit<Beginning, "core" | "state">
   const { keyring, start, ledger } = parts;
   try {
     const time = settings.clock && { timeOfDayMs: settings.clock() };
-    const config = { ...settings, ...keyring, ...keys, ...record.whereabouts, ...time, start, pages: pages?.file };
+    const file = pages?.fileFor(keyring.ledgerSecrets);
+    const config = { ...settings, ...keyring, ...keys, ...record.whereabouts, ...time, start, pages: file };
     const core = new NodeCore(config, nowMs());
     return { ...parts, core, state: core.state(nowMs()) };
   } catch (cause) {
