@@ -278,7 +278,7 @@ describe("an attested service", { timeout: TEST_MS }, () => {
     const { format, raw: quote, endorsements } = await ask(`${b.node.apiUrl}/node/quotes/self`);
     const own = { publicKey: base64(keyPair.publicKey.spki), nodeAddress: `${HOST}:1`, apiAddress: `${HOST}:2` };
     const { error } = await eventually(
-      () => ask(`${b.node.apiUrl}/node/join?formats=4`, { ...own, quoteInfo: { format, quote, endorsements } }),
+      () => ask(`${b.node.apiUrl}/node/join?formats=5`, { ...own, quoteInfo: { format, quote, endorsements } }),
       ({ error }) => error?.retryable !== true,
     );
     expect(error.code).toBe("forbidden");

@@ -3,7 +3,11 @@ export { lastCheckpoint } from "./backup/place.js";
 export { unreadableEnd } from "./backup/torn-end.js";
 export { EarlierChunk } from "./chunks/earlier-chunk.js";
 export { holding } from "./chunks/ledger-source.js";
+export { stampFor } from "./entry/add-stamp.js";
+export { readFrame } from "./entry/entry-frame.js";
 export { MIGRATIONS_TABLE, PRESENT_CODECS_TABLE } from "./entry/key-codecs.js";
+export { isPublicMap } from "./entry/order.js";
+export type { Sealing } from "./entry/sealing.js";
 export { isDamageNoted, noteDamage } from "./files/damage-note.js";
 export { findKeyCodecs, type KnownMap, presentKeyCodec } from "./prove/find-codecs.js";
 export {

@@ -82,8 +82,8 @@ test("metrics, readiness and log tell when the service works, and when it does n
   expect(await ask(first.monitor, "/ready")).toEqual({ status: 200, text: "ready: the service can commit\n" });
   const { text } = await ask(first.monitor, "/metrics");
   expect(text).toMatch(/^sealane_can_commit 1$/m);
-  expect(text).toMatch(/^sealane_formats 4$/m);
-  expect(text).toMatch(/^sealane_node_formats\{node="[0-9a-f]{64}",release="[^"]+"\} 4$/m);
+  expect(text).toMatch(/^sealane_formats 5$/m);
+  expect(text).toMatch(/^sealane_node_formats\{node="[0-9a-f]{64}",release="[^"]+"\} 5$/m);
   expect(text).toMatch(/^sealane_role\{role="primary"\} 1$/m);
   expect(text).toMatch(/^sealane_disk_sync_seconds_count [1-9]/m);
   expect(text).toMatch(/^sealane_queue\{queue="writes"\} 0$/m);

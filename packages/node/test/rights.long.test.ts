@@ -214,7 +214,7 @@ async function requestsTo(
     "GET /node/maps/:map/changes": { path: "/node/maps/public:a/changes" },
     "GET /openapi.json": { path: "/openapi.json" },
     "POST /node/join": {
-      path: "/node/join?formats=4",
+      path: "/node/join?formats=5",
       body: { publicKey: spki, nodeAddress: "127.0.0.1:3", apiAddress: "127.0.0.1:3" },
     },
     "PUT /node/addresses": { path: "/node/addresses", body: { nodeAddress, apiAddress } },

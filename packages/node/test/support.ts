@@ -376,7 +376,7 @@ export function joinAs(
   quoteInfo?: object,
 ): Promise<Reply> {
   const body = { publicKey: base64(keyPair.publicKey.spki), nodeAddress, apiAddress: nodeAddress, quoteInfo };
-  return call(node, "POST", "/node/join?formats=4", body, selfSigned(keyPair));
+  return call(node, "POST", "/node/join?formats=5", body, selfSigned(keyPair));
 }
 
 /** Votes to trust a node, as the member whose key is in the directory of `first`. */

@@ -36,7 +36,11 @@ test("a node with a page file writes the same snapshot as one that has its state
   const [{ bytes }, { suite, ledgerSecrets }] = [nodes[0].snapshots.newest, nodes[0].config];
   const secrets = new LedgerSecrets(ledgerSecrets);
   const read = decodeSnapshot(suite, secrets, bytes);
-  const again = encodeSnapshot(suite, secrets, { ...read, maps: [...read.publicMaps, ...read.privateMaps] });
+  const again = encodeSnapshot(suite, secrets, {
+    ...read,
+    sealing: 2,
+    maps: [...read.publicMaps, ...read.privateMaps],
+  });
   expect(bytes.length).toBeGreaterThan(4 * cacheBytes);
   expect(Buffer.from(bytes).equals(again.bytes)).toBe(true);
 });

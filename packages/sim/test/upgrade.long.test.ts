@@ -43,7 +43,7 @@ describe("new formats", () => {
     cluster.run(4 * upgradeAfterMs);
     expect(cluster.primary?.upgrade).toMatchObject({
       formats: 1,
-      next: { formats: 4, waitsFor: [cluster.places[0]?.id] },
+      next: { formats: 5, waitsFor: [cluster.places[0]?.id] },
     });
     change(cluster, 2); // back
     expect(cluster.places.map(runs)).toEqual([1, 4, 1]);

@@ -4,6 +4,7 @@ import { compareBytes } from "@sealane/verify/parts";
 import { type MapWrites, utf8, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import type { LedgerSecrets } from "./ledger-secrets.js";
+import type { Sealing } from "./sealing.js";
 import {
   bucketOf,
   FIRST_STAMP_KEY,
@@ -43,6 +44,19 @@ export function addStamp(
   entry: Written,
   now: number,
 ): { readonly writeSet: WriteSet; readonly commitment: Uint8Array } {
+  const { writeSet, commitment } = stampFor(1, suite, secrets, state, entry, now);
+  return { writeSet, commitment };
+}
+
+/** Like `addStamp`, for either version of the sealing. Version 2 needs a salt in the stamp. */
+export function stampFor(
+  sealing: Sealing,
+  suite: CryptoSuite,
+  secrets: LedgerSecrets,
+  state: StampedState,
+  entry: Written,
+  now: number,
+): { readonly writeSet: WriteSet; readonly commitment: Uint8Array; readonly sealing: Sealing } {
   const { seqno, writeSet } = entry;
   const before = lastTime(state);
   const time = Math.max(before ?? 0, Math.floor(now));
@@ -57,15 +71,25 @@ export function addStamp(
     putLink(numbers, seqno, previous);
     for (const change of changes) putLink(numbers, seqno, change.previous);
   }
-  const commitment = secrets.keysFor(suite, seqno).committer.commit(entry, stamped);
-  if (isLarge(writeSet)) numbers.push(...commitment);
-  const stamp = new Uint8Array(numbers.length);
-  for (let index = 0; index < stamp.length; index++) stamp[index] = numbers[index] ?? 0; // faster than `from`
-  const writes: [Uint8Array, Uint8Array][] = [[STAMP_KEY, stamp]];
-  if (before === undefined) writes.push([FIRST_STAMP_KEY, new Uint8Array(putNumber([], time))]);
-
+  const write: [Uint8Array, Uint8Array] = [STAMP_KEY, bytesOf(numbers)];
+  const writes = [write];
+  if (before === undefined) writes.push([FIRST_STAMP_KEY, bytesOf(putNumber([], time))]);
   const maps = inserted(inserted(writeSet, STAMP_TABLE, writes), REMOVED_TABLE, removals(state, entry));
-  return { writeSet: maps, commitment };
+
+  // The salt and the commitment follow from the rest of the entry, so they are added last.
+  const { committer } = secrets.keysFor(suite, seqno);
+  const salt = sealing === 1 ? undefined : committer.saltOf(maps);
+  const commitment = committer.commit(entry, { time, caller: stamped.caller, maps: stamped.maps, salt });
+  if (salt !== undefined) numbers.push(...salt);
+  if (isLarge(writeSet)) numbers.push(...commitment);
+  write[1] = bytesOf(numbers);
+  return { writeSet: maps, commitment, sealing };
+}
+
+function bytesOf(numbers: readonly number[]): Uint8Array {
+  const bytes = new Uint8Array(numbers.length);
+  for (let index = 0; index < bytes.length; index++) bytes[index] = numbers[index] ?? 0; // faster than `from`
+  return bytes;
 }
 
 /** @returns The time of the newest stamp, in ms since 1970. */

@@ -1,7 +1,7 @@
 /**
  * Makes the commitment of a transaction: a tree of salted digests of its time, its caller and each
- * of its changes (docs/spec/proofs.md §2). The salts come from the ledger secret, so the ledger
- * does not store them, and every node can open a change later.
+ * of its changes (docs/spec/proofs.md §2). The salts come from the ledger secret and the stamp, so
+ * every node can open a change later.
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import {
@@ -15,14 +15,18 @@ import {
   rootOf,
   SALT_BYTES,
 } from "@sealane/verify/parts";
-import { type TxId, utf8 } from "@sealane/wire";
+import { type TxId, utf8, type WriteSet } from "@sealane/wire";
 import { DIGEST_BYTES } from "../limits.js";
+import { FieldWriter } from "./field-writer.js";
 import { bytesOfName } from "./map-names.js";
-import type { Stamped } from "./stamp.js";
+import { STAMP_SALT_BYTES, type Stamped } from "./stamp.js";
 
 const SALT_SECRET_LABEL = utf8("sealane salts");
-/** The secret, a view, a seqno and an index. */
+const STAMP_SECRET_LABEL = utf8("sealane stamps");
+/** The secret, a view, a seqno and an index. The salt of the stamp follows, if there is one. */
 const SALT_INPUT_BYTES = DIGEST_BYTES + 4 + 8 + 4;
+/** Most entries fit into this, and need no memory of their own for the salt of their stamp. */
+const SCRATCH_BYTES = 16 * 1024;
 const NO_MAPS = new Uint8Array(DIGEST_BYTES);
 
 export interface Hidden {
@@ -46,7 +50,13 @@ export interface Commitment {
 export class Committer {
   readonly #suite: CryptoSuite;
   readonly #join: Join<Uint8Array>;
-  readonly #saltInput = new Uint8Array(SALT_INPUT_BYTES);
+  readonly #saltInput = new Uint8Array(SALT_INPUT_BYTES + STAMP_SALT_BYTES);
+  readonly #unsaltedInput = this.#saltInput.subarray(0, SALT_INPUT_BYTES);
+  readonly #stampSecret: Uint8Array;
+  /** Only a primary needs it. */
+  #scratch: Uint8Array | undefined;
+  /** One of the two inputs, for the transaction that is being opened. */
+  #input = this.#unsaltedInput;
   readonly #anySalt = new Uint8Array(SALT_BYTES);
   #salts: Uint8Array = NO_MAPS;
 
@@ -57,6 +67,32 @@ export class Committer {
     const saltSecret = suite.hmacSha256(ledgerSecret, SALT_SECRET_LABEL);
     this.#saltInput.set(saltSecret);
     suite.wipe(saltSecret);
+    this.#stampSecret = suite.hmacSha256(ledgerSecret, STAMP_SECRET_LABEL);
+  }
+
+  /**
+   * Makes the salt of a stamp. Nobody sees the rest of the hash, so it does the work of an HMAC.
+   * @param writeSet - All maps of the entry. Its stamp ends before the salt.
+   * @internal
+   */
+  saltOf(writeSet: WriteSet): Uint8Array {
+    let length = DIGEST_BYTES;
+    for (const { name, writes, removes } of writeSet) {
+      length += 3 * 8 + bytesOfName(name).length;
+      for (const { 0: key, 1: value } of writes) length += 2 * 8 + key.length + value.length;
+      for (const key of removes) length += 8 + key.length;
+    }
+    this.#scratch ??= new Uint8Array(SCRATCH_BYTES);
+    const put = new FieldWriter(length <= SCRATCH_BYTES ? this.#scratch : new Uint8Array(length));
+    put.bytes(this.#stampSecret);
+    for (const map of writeSet) {
+      put.blob(bytesOfName(map.name));
+      put.changes(map);
+    }
+    const { written } = put;
+    const salt = this.#suite.sha256(written).subarray(0, STAMP_SALT_BYTES);
+    written.fill(0);
+    return salt;
   }
 
   /** @returns 32 bytes. */
@@ -74,6 +110,8 @@ export class Committer {
     putU32(this.#saltInput, DIGEST_BYTES, view);
     putU32(this.#saltInput, DIGEST_BYTES + 4, seqno);
     putU32(this.#saltInput, DIGEST_BYTES + 8, seqno / 2 ** 32);
+    if (stamped.salt !== undefined) this.#saltInput.set(stamped.salt, SALT_INPUT_BYTES);
+    this.#input = stamped.salt === undefined ? this.#unsaltedInput : this.#saltInput;
     let index = 0;
     const caller = this.#hide(index++, stamped.caller, salt);
     const maps: Commitment["maps"][number][] = [];
@@ -96,14 +134,14 @@ export class Committer {
   }
 
   /**
-   * One hash makes two salts. All its inputs have one length, so extending a revealed hash gives no
-   * other salt, and it does the work of an HMAC.
+   * One hash makes two salts. No input contains the padding of another, so extending a revealed
+   * hash gives no other salt, and it does the work of an HMAC.
    * @param index - Counts from 0 in each transaction, without a gap.
    */
   #hide(index: number, content: Uint8Array | undefined, salt: Uint8Array = new Uint8Array(SALT_BYTES)): Hidden {
     if (index % 2 === 0) {
       putU32(this.#saltInput, DIGEST_BYTES + 12, index / 2);
-      this.#salts = this.#suite.sha256(this.#saltInput);
+      this.#salts = this.#suite.sha256(this.#input);
     }
     const offset = (index % 2) * SALT_BYTES;
     for (let at = 0; at < SALT_BYTES; at++) salt[at] = this.#salts[offset + at] ?? 0; // faster than `slice`

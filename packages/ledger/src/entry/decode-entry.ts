@@ -11,14 +11,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { equalBytes, type Seqno, type View, WireError, type WriteSet } from "@sealane/wire";
 import { Reader } from "@sealane/wire/codec";
 import { LedgerError } from "../errors.js";
-import {
-  FLAG_CHUNK_ENDS_AFTER,
-  IV_OFFSET,
-  PUBLIC_LENGTH_OFFSET,
-  PUBLIC_OFFSET,
-  TAG_BYTES,
-  TAG_OFFSET,
-} from "../limits.js";
+import { FLAG_CHUNK_ENDS_AFTER, PUBLIC_OFFSET, TAG_BYTES, TAG_OFFSET } from "../limits.js";
 import { decodeMaps } from "./decode-maps.js";
 import { type EntryFrame, type EntryType, readFrame } from "./entry-frame.js";
 import { leafHash } from "./leaf-hash.js";
@@ -167,11 +160,12 @@ function check(suite: CryptoSuite, frame: EntryFrame, bytes: Uint8Array): Follow
 
 /** Decrypts the private domain. @throws {LedgerError} `bad-tag`, `no-secret`. */
 function open(suite: CryptoSuite, secrets: LedgerSecrets, frame: EntryFrame, bytes: Uint8Array): Uint8Array {
-  const { aead } = secrets.keysFor(suite, frame.seqno);
-  const iv = bytes.subarray(IV_OFFSET, PUBLIC_LENGTH_OFFSET);
+  const { seqno, sealing, publicEnd } = frame;
+  const { ciphers } = secrets.keysFor(suite, seqno);
+  const nonce = ciphers.nonceOf(sealing, bytes, publicEnd);
   const tag = bytes.subarray(TAG_OFFSET, TAG_OFFSET + TAG_BYTES);
-  const publicDomain = bytes.subarray(PUBLIC_OFFSET, frame.publicEnd);
-  const plaintext = aead.open(iv, publicDomain, bytes.subarray(frame.publicEnd), tag);
+  const publicDomain = bytes.subarray(PUBLIC_OFFSET, publicEnd);
+  const plaintext = ciphers.keyOf(sealing, seqno).open(nonce, publicDomain, bytes.subarray(publicEnd), tag);
   if (plaintext === undefined) throw new LedgerError("bad-tag", "AES-256-GCM does not verify");
   return plaintext;
 }

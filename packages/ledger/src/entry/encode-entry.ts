@@ -4,7 +4,8 @@
  *     u8 version = 1 | u8 flags | u48 size | 16 tag | 12 IV | u64 length of the public domain |
  *         public domain | private ciphertext
  *     IV: u64 seqno | u32 view
- *     public domain: u8 4 | u64 seqno | 32 claims digest | 32 commit evidence digest | u64 0 | maps
+ *     public domain: u8 4 | u64 seqno | 32 claims digest | 32 commit evidence digest | 8 reserved |
+ *         maps
  *
  * There are two steps. `planEntry` checks the input and computes the size, so the caller can
  * reserve memory. `writeEntry` then writes into that memory. It writes the private maps there in
@@ -19,9 +20,7 @@ import {
   ENTRY_BYTES_MAX,
   ENTRY_HEADER_BYTES,
   FLAGS_KNOWN,
-  IV_OFFSET,
   MAPS_MAX,
-  PUBLIC_LENGTH_OFFSET,
   PUBLIC_OFFSET,
   TAG_BYTES,
   TAG_OFFSET,
@@ -31,6 +30,7 @@ import { leafHash } from "./leaf-hash.js";
 import { commitmentOf, type LedgerSecrets } from "./ledger-secrets.js";
 import { bytesOfName } from "./map-names.js";
 import { checkChanges, checkKeyOrder, checkMapName, isPublicMap } from "./order.js";
+import { reservedFor, type Sealing } from "./sealing.js";
 
 const VERSION = 1;
 const ENTRY_TYPE = 4;
@@ -53,6 +53,8 @@ export interface EntryInput {
   readonly claimsDigest?: Uint8Array | undefined;
   /** What `addStamp` has returned with the write set. It saves computing it again. */
   readonly commitment?: Uint8Array | undefined;
+  /** @internal Default 1. With private maps, only `stampFor` may choose 2. */
+  readonly sealing?: Sealing | undefined;
 }
 
 /** An entry that was checked and measured but not written yet. */
@@ -133,8 +135,8 @@ export function writeEntry(
 ): EntryDigests {
   const { input, publicBytes, names } = plan;
   if (target.length !== plan.bytes) throw new RangeError(`the entry needs ${plan.bytes} bytes, got ${target.length}`);
-  const { view, seqno, writeSet, claimsDigest = NO_CLAIMS } = input;
-  const { aead, evidence, committer } = secrets.keysFor(suite, seqno);
+  const { view, seqno, writeSet, claimsDigest = NO_CLAIMS, sealing = 1 } = input;
+  const { ciphers, evidence, committer } = secrets.keysFor(suite, seqno);
   const evidenceDigest = evidence.digest(input, input.commitment ?? commitmentOf(committer, input));
 
   const put = new FieldWriter(target);
@@ -149,17 +151,17 @@ export function writeEntry(
   put.u64(seqno);
   put.bytes(claimsDigest);
   put.bytes(evidenceDigest);
-  put.u64(0);
+  put.bytes(reservedFor(sealing));
   putMaps(put, writeSet, names, true);
   putMaps(put, writeSet, names, false);
 
   // docs/spec/ledger.md §4: the public domain is authenticated but not encrypted. The tag is needed
   // even if there are no private maps.
-  const iv = target.subarray(IV_OFFSET, PUBLIC_LENGTH_OFFSET);
   const publicDomain = target.subarray(PUBLIC_OFFSET, PUBLIC_OFFSET + publicBytes);
   const privateDomain = target.subarray(PUBLIC_OFFSET + publicBytes);
   try {
-    const { ciphertext, tag } = aead.seal(iv, publicDomain, privateDomain);
+    const nonce = ciphers.nonceOf(sealing, target, PUBLIC_OFFSET + publicBytes);
+    const { ciphertext, tag } = ciphers.keyOf(sealing, seqno).seal(nonce, publicDomain, privateDomain);
     privateDomain.set(ciphertext);
     target.set(tag, TAG_OFFSET);
   } catch (error) {
@@ -214,15 +216,9 @@ function putMaps(put: FieldWriter, writeSet: WriteSet, names: readonly Uint8Arra
   }
 }
 
-function putMap(put: FieldWriter, { writes, removes }: WriteSet[number], name: Uint8Array): void {
+function putMap(put: FieldWriter, map: WriteSet[number], name: Uint8Array): void {
   put.blob(name);
   put.u64(0); // read version
   put.u64(0); // read count
-  put.u64(writes.length);
-  for (const { 0: key, 1: value } of writes) {
-    put.blob(key);
-    put.blob(value);
-  }
-  put.u64(removes.length);
-  for (const key of removes) put.blob(key);
+  put.changes(map);
 }

@@ -7,10 +7,10 @@ import { Reader } from "@sealane/wire/codec";
 import { LedgerError } from "../errors.js";
 import { DIGEST_BYTES, IV_OFFSET } from "../limits.js";
 import { parseEntryHeader } from "./entry-header.js";
+import { RESERVED_BYTES, type Sealing, sealingAt } from "./sealing.js";
 
 /** The top bit of the view in the IV marks a snapshot (docs/spec/ledger.md §2.1). */
 const SNAPSHOT_BIT = 0x8000_0000;
-const RESERVED_BYTES = 8;
 
 /** What an entry carries besides its write set: 0 nothing, 2 claims, 3 commit evidence, 4 both. */
 export type EntryType = 0 | 2 | 3 | 4;
@@ -20,6 +20,7 @@ export interface EntryFrame {
   readonly seqno: Seqno;
   readonly view: View;
   readonly entryType: EntryType;
+  readonly sealing: Sealing;
   /** Both digests share the memory of the entry. They are `undefined` if the type has none. */
   readonly claimsDigest: Uint8Array | undefined;
   readonly commitEvidenceDigest: Uint8Array | undefined;
@@ -57,12 +58,14 @@ export function readFrame(bytes: Uint8Array): EntryFrame {
   const hasClaims = entryType === 2 || entryType === 4;
   const claimsDigest = hasClaims ? reader.bytes(DIGEST_BYTES, "claims digest") : undefined;
   const commitEvidenceDigest = entryType >= 3 ? reader.bytes(DIGEST_BYTES, "commit evidence digest") : undefined;
-  reader.skip(RESERVED_BYTES, "reserved"); // some older entries hold -1
+  const sealing = sealingAt(bytes, reader.offset);
+  reader.skip(RESERVED_BYTES, "reserved");
   return {
     flags: header.flags,
     seqno: seqno(domainSeqno),
     view: view(ivView),
     entryType,
+    sealing,
     claimsDigest,
     commitEvidenceDigest,
     maps: reader,

@@ -2,6 +2,7 @@
  * Writes little-endian fields into existing memory. The `Writer` of `@sealane/wire` allocates new
  * memory, and copying each entry from there would cost too much.
  */
+import type { MapWrites } from "@sealane/wire";
 import { setU32 } from "@sealane/wire/codec";
 
 const TWO_POW_32 = 0x1_0000_0000;
@@ -56,6 +57,17 @@ export class FieldWriter {
   blob(bytes: Uint8Array): void {
     this.u64(bytes.length);
     this.bytes(bytes);
+  }
+
+  /** Writes the writes and the removes of a map, each with their count. */
+  changes({ writes, removes }: MapWrites): void {
+    this.u64(writes.length);
+    for (const { 0: key, 1: value } of writes) {
+      this.blob(key);
+      this.blob(value);
+    }
+    this.u64(removes.length);
+    for (const key of removes) this.blob(key);
   }
 
   /** Leaves the next `count` bytes unchanged. */

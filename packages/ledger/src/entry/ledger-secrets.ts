@@ -7,6 +7,7 @@ import { type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import { EvidenceMaker } from "./commit-evidence.js";
 import { Committer } from "./committer.js";
+import { EntryCiphers } from "./sealing.js";
 import { keptCommitment, readStamp, type Written } from "./stamp.js";
 
 const SECRET_BYTES = 32;
@@ -21,6 +22,8 @@ export interface LedgerSecret {
 /** The objects that are made from one secret with one crypto suite. */
 interface SecretKeys {
   readonly aead: AeadKey;
+  /** @internal */
+  readonly ciphers: EntryCiphers;
   readonly evidence: EvidenceMaker;
   readonly committer: Committer;
 }
@@ -75,8 +78,10 @@ export class LedgerSecrets {
     const found = this.#find(seqno);
     if (found.derived?.suite !== suite) {
       const { key } = found.secret;
+      const aead = suite.aead(key);
       const keys = {
-        aead: suite.aead(key),
+        aead,
+        ciphers: new EntryCiphers(suite, key, aead),
         evidence: new EvidenceMaker(suite, key),
         committer: new Committer(suite, key),
       };

@@ -20,6 +20,7 @@ export const CALLER_TABLE = "sealane.caller";
 export const STAMP_KEY = Uint8Array.of(0);
 /** Only the first stamp of a ledger writes this key, with its time. */
 export const FIRST_STAMP_KEY = Uint8Array.of(1);
+export const STAMP_SALT_BYTES = 16;
 
 /**
  * An entry with more changes keeps its commitment in its stamp. Anyone may ask for a receipt, and
@@ -49,6 +50,8 @@ export interface Stamped {
   readonly time: number;
   readonly caller: Uint8Array | undefined;
   readonly maps: readonly StampedMap[];
+  /** A keyed hash of the whole entry. Only entries with version 2 of the sealing have it. */
+  readonly salt?: Uint8Array | undefined;
 }
 
 export type Written = TxId & { readonly writeSet: WriteSet };
@@ -81,9 +84,8 @@ export function readStamp({ seqno, writeSet }: Written): Stamped | undefined {
   if (stamp === undefined) return undefined;
   const numbers = new Numbers(stamp, keptCommitment(writeSet) === undefined ? 0 : DIGEST_BYTES);
   const link = (): number => numbers.link(seqno);
-  const stamped = stampedOf(writeSet, numbers.next(), link, link);
-  numbers.end();
-  return stamped;
+  const { time, caller, maps } = stampedOf(writeSet, numbers.next(), link, link);
+  return { time, caller, maps, salt: numbers.end() };
 }
 
 /** Asks for the links of a write set in the order in which a stamp has them. */
@@ -193,8 +195,11 @@ class Numbers {
     return distance === 0 ? 0 : seqno - distance;
   }
 
-  end(): void {
-    if (this.#offset !== this.#end) throw badStamp();
+  /** @returns The salt, if one follows the numbers. */
+  end(): Uint8Array | undefined {
+    if (this.#offset === this.#end) return undefined;
+    if (this.#offset + STAMP_SALT_BYTES !== this.#end) throw badStamp();
+    return this.#bytes.subarray(this.#offset, this.#end);
   }
 }
 

@@ -14,6 +14,7 @@ import { type CertificateLookup, type ServiceLookup, SignatureChecker } from "..
 import { type DecodedEntry, refuseCoseOnly } from "../entry/decode-entry.js";
 import { type EntryDigests, type EntryInput, planEntry, writeEntry } from "../entry/encode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
+import type { Sealing } from "../entry/sealing.js";
 import { signatureWriteSet, touchesSignatureTables } from "../entry/signature-record.js";
 import { assert, LedgerError } from "../errors.js";
 import { CHUNK_BYTES_DEFAULT, FLAG_CHUNK_ENDS_AFTER } from "../limits.js";
@@ -186,11 +187,11 @@ export class Ledger {
    * changed.
    * @throws {RangeError} when a number is out of range. Nothing changed.
    */
-  append({ view, writeSet, flags = 0, claimsDigest, commitment }: Omit<EntryInput, "seqno">): LedgerEntry {
+  append({ view, writeSet, flags = 0, claimsDigest, commitment, sealing }: Omit<EntryInput, "seqno">): LedgerEntry {
     if (touchesSignatureTables(writeSet))
       throw new LedgerError("bad-map", "only the ledger itself writes the signature tables");
     if ((flags & FLAG_CHUNK_ENDS_AFTER) !== 0) throw new RangeError("only a signature entry can end a chunk");
-    return this.#write({ view, seqno: this.#nextSeqno(), writeSet, flags, claimsDigest, commitment }, false);
+    return this.#write({ view, seqno: this.#nextSeqno(), writeSet, flags, claimsDigest, commitment, sealing }, false);
   }
 
   /**
@@ -211,6 +212,8 @@ export class Ledger {
     readonly certificatePem: string;
     readonly endsChunk?: boolean;
     readonly service?: ServiceSigner;
+    /** @internal Default 1. */
+    readonly sealing?: Sealing;
   }): SignatureEntry {
     const preimage = this.#tree.rootPreimage();
     const sig = signatureToDer(this.#suite.sign(input.keyPair.privateKey, preimage, "SHA-256"));
@@ -230,7 +233,8 @@ export class Ledger {
       flags,
       ...(input.service === undefined ? {} : { cose: signCose(this.#suite, input.service, txId, root) }),
     });
-    return Object.assign(this.#write({ view: input.view, seqno: next, writeSet, flags }, true), { writeSet });
+    const entry = { view: input.view, seqno: next, writeSet, flags, sealing: input.sealing };
+    return Object.assign(this.#write(entry, true), { writeSet });
   }
 
   /**

@@ -14,6 +14,7 @@ import type { LedgerFile } from "../chunks/ledger-source.js";
 import { streamsOf } from "../deprecated/streams.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
+import { sealingAt, snapshotKey } from "../entry/sealing.js";
 import { ENDORSED_CERTIFICATES_TABLE, NODES_INFO_TABLE, SERVICE_INFO_TABLE } from "../entry/service-tables.js";
 import { COSE_SIGNATURES_TABLE, SIGNATURES_TABLE, TREE_TABLE } from "../entry/signature-record.js";
 import { LedgerError } from "../errors.js";
@@ -27,7 +28,14 @@ import {
   TAG_OFFSET,
 } from "../limits.js";
 import { FieldWindow } from "./field-window.js";
-import { SNAPSHOT_IV_VIEW, type SnapshotEntry, type SnapshotMap } from "./layout.js";
+import {
+  LEAF_END,
+  LEAF_OFFSET,
+  RESERVED_OFFSET,
+  SNAPSHOT_IV_VIEW,
+  type SnapshotEntry,
+  type SnapshotMap,
+} from "./layout.js";
 import { type MapHead, readMaps, readStart, type SnapshotStart, type TakeMap } from "./read-domain.js";
 
 /**
@@ -74,6 +82,9 @@ const LEDGER_TABLES: ReadonlySet<string> = new Set([
  * a limit, a false snapshot could fill the memory.
  */
 const LEDGER_TABLES_BYTES_MAX = 256 * 1024 * 1024;
+
+/** The header, and the public domain up to the leaf. They say which key opens the rest. */
+const HEAD_BYTES = PUBLIC_OFFSET + LEAF_END;
 
 /**
  * Reads a snapshot that is in memory.
@@ -138,7 +149,7 @@ class SnapshotReader {
   readonly #privateMaps: SnapshotMap[] = [];
   #ledgerTablesBytes = 0;
   #offset = 0;
-  /** Collects the bytes before the public domain. */
+  /** Collects the first `HEAD_BYTES`. */
   #head: Uint8Array = new Uint8Array(0);
   #frame: Frame | undefined;
   #start: SnapshotStart | undefined;
@@ -162,8 +173,7 @@ class SnapshotReader {
     // The `slice` of a Node.js `Buffer` makes no copy, so the readers get a plain view.
     for (let rest = new Uint8Array(piece.buffer, piece.byteOffset, piece.length); rest.length > 0; ) {
       const { publicEnd, entryEnd } = this.#frame ?? { publicEnd: 0, entryEnd: 0 };
-      const end =
-        [PUBLIC_OFFSET, publicEnd, entryEnd].find((bound) => bound > this.#offset) ?? Number.POSITIVE_INFINITY;
+      const end = [HEAD_BYTES, publicEnd, entryEnd].find((bound) => bound > this.#offset) ?? Number.POSITIVE_INFINITY;
       const part = rest.subarray(0, end - this.#offset);
       rest = rest.subarray(part.length);
       this.#offset += part.length;
@@ -203,21 +213,29 @@ class SnapshotReader {
     if (head.length < PUBLIC_OFFSET) return;
     if (flags !== 0) throw new LedgerError("bad-flags", "a snapshot must not have flags");
     const fields = new FieldWindow(PUBLIC_OFFSET - IV_OFFSET);
-    fields.give(head.subarray(IV_OFFSET));
+    fields.give(head.subarray(IV_OFFSET, PUBLIC_OFFSET));
     fields.has(PUBLIC_OFFSET - IV_OFFSET); // makes the bytes readable
     const ivSeqno = seqno(fields.u64("IV seqno"));
     if (ivSeqno === 0 || fields.u32() !== SNAPSHOT_IV_VIEW)
       throw new LedgerError("bad-iv", "the IV does not belong to a snapshot");
     const publicBytes = fields.u64("public domain");
-    if (publicBytes > entryEnd - PUBLIC_OFFSET) throw new LedgerError("truncated", "the public domain is cut short");
+    if (publicBytes < LEAF_END || publicBytes > entryEnd - PUBLIC_OFFSET)
+      throw new LedgerError("truncated", "the public domain is cut short");
+    if (head.length < HEAD_BYTES) return;
 
+    const start = head.subarray(PUBLIC_OFFSET);
     const iv = head.slice(IV_OFFSET, PUBLIC_LENGTH_OFFSET);
     const publicEnd = PUBLIC_OFFSET + publicBytes;
-    this.#hash.update(head);
+    this.#hash.update(head.subarray(0, PUBLIC_OFFSET));
     const publicDomain = new DomainReader(publicBytes, (domain) => this.#readPublic(domain, ivSeqno));
     const sealed = this.#secrets && {
       opening: streamsOf(this.#suite).openingStream(
-        this.#secrets.keyFor(ivSeqno).key,
+        snapshotKey(
+          this.#suite,
+          this.#secrets.keyFor(ivSeqno).key,
+          sealingAt(start, RESERVED_OFFSET),
+          start.subarray(LEAF_OFFSET),
+        ),
         iv,
         head.slice(TAG_OFFSET, IV_OFFSET),
       ),
@@ -226,6 +244,7 @@ class SnapshotReader {
       ),
     };
     this.#frame = { flags, iv, publicEnd, entryEnd, publicDomain, sealed };
+    this.#takePublic(this.#frame, start);
   }
 
   *#readPublic(fields: FieldWindow, ivSeqno: Seqno): Generator<undefined, void, undefined> {

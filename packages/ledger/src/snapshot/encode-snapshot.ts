@@ -19,6 +19,7 @@ import { type IterableMaps, indexedMaps, type WithBytes, withBytes } from "../de
 import { FieldWriter } from "../entry/field-writer.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { checkMapName, isPublicMap } from "../entry/order.js";
+import { reservedFor, type Sealing, snapshotKey } from "../entry/sealing.js";
 import { assert, LedgerError } from "../errors.js";
 import {
   DIGEST_BYTES,
@@ -31,7 +32,6 @@ import {
 } from "../limits.js";
 import { keyRank } from "./key-order.js";
 import { padded, SNAPSHOT_IV_VIEW, SNAPSHOT_TYPE, type SnapshotEntries, type SnapshotMapState } from "./layout.js";
-import type { SnapshotStart } from "./read-domain.js";
 import { SortedEntries } from "./sorted-entries.js";
 import { Domain, type SortedMap } from "./write-domain.js";
 
@@ -53,7 +53,11 @@ export interface SnapshotInput {
   readonly maps: Iterable<SnapshotMapState>;
   /** Is called when nobody will read the maps any more. */
   release?(): void;
+  /** @internal That of the signature entry. Default 1. */
+  readonly sealing?: Sealing | undefined;
 }
+
+type Start = Omit<SnapshotInput, "maps" | "release">;
 
 export interface SnapshotDigest {
   readonly seqno: Seqno;
@@ -106,6 +110,7 @@ export function* snapshotSteps(
       seqno: input.seqno,
       leaf: input.leaf,
       viewHistory: input.viewHistory,
+      sealing: input.sealing,
       maps: indexedMaps(input.maps),
     };
     const digest = yield* encodedSteps(suite, secrets, read, sortWhole(read.maps));
@@ -134,7 +139,7 @@ export const SNAPSHOT_RANKING = {
 export function snapshotStepsInParts(
   suite: CryptoSuite,
   secrets: LedgerSecrets,
-  start: SnapshotStart,
+  start: Start,
   maps: Steps<readonly MapInParts[]>,
 ): Generator<Uint8Array | undefined, SnapshotDigest, undefined> {
   return encodedSteps(suite, secrets, start, sortEachPart(maps));
@@ -163,12 +168,12 @@ function* sortEachPart(maps: Steps<readonly MapInParts[]>): Steps<SortedMap[]> {
 function* encodedSteps(
   suite: CryptoSuite,
   secrets: LedgerSecrets,
-  input: SnapshotStart,
+  input: Start,
   sorting: Steps<SortedMap[]>,
 ): Generator<Uint8Array | undefined, SnapshotDigest, undefined> {
   checkInput(input);
-  const { seqno } = input;
-  const { key } = secrets.keyFor(seqno);
+  const { seqno, leaf, sealing: version = 1 } = input;
+  const key = snapshotKey(suite, secrets.keyFor(seqno).key, version, leaf);
   const maps = inOrder(yield* sorting);
   const publicPart = new Domain(publicHeader(input));
   const privatePart = new Domain(new Uint8Array(0));
@@ -214,7 +219,7 @@ function* encodedSteps(
   return { seqno, digest: hash.digest() };
 }
 
-function checkInput({ seqno, leaf, viewHistory }: SnapshotStart): void {
+function checkInput({ seqno, leaf, viewHistory }: Start): void {
   if (!Number.isSafeInteger(seqno) || seqno < 1)
     throw new RangeError(`a snapshot needs a seqno of at least 1, not ${seqno}`);
   if (leaf.length !== DIGEST_BYTES) throw new RangeError(`a leaf has ${DIGEST_BYTES} bytes, not ${leaf.length}`);
@@ -260,11 +265,11 @@ function entryStart(total: number, tag: Uint8Array, iv: Uint8Array, publicBytes:
   return put.target;
 }
 
-function publicHeader({ seqno, leaf, viewHistory }: SnapshotStart): Uint8Array {
+function publicHeader({ seqno, leaf, viewHistory, sealing = 1 }: Start): Uint8Array {
   const put = new FieldWriter(new Uint8Array(PUBLIC_HEADER_BYTES + 8 * viewHistory.length));
   put.u8(SNAPSHOT_TYPE);
   put.u64(seqno);
-  put.u64(0);
+  put.bytes(reservedFor(sealing));
   put.blob(leaf);
   put.u64(8 * viewHistory.length);
   for (const start of viewHistory) put.u64(start);

@@ -1,7 +1,7 @@
 /**
  * The format of a snapshot, for its writer and reader (docs/spec/ledger.md §10.2):
  *
- *     u8 1 | u64 seqno | u64 0 | blob leaf of that seqno | blob view history | maps
+ *     u8 1 | u64 seqno | 8 reserved | blob leaf of that seqno | blob view history | maps
  *     map:   blob name | u64 seqno of its last change | blob state
  *     state: for each key, blob key | u64 8 + value length | u64 seqno of the write | value
  *     blob:  u64 length | bytes
@@ -12,6 +12,10 @@
 export const SNAPSHOT_TYPE = 1;
 /** View 0 and the bit that marks a snapshot (docs/spec/ledger.md §2.1). */
 export const SNAPSHOT_IV_VIEW = 0x8000_0000;
+/** Places in the public domain. The key of a snapshot depends on these two fields. */
+export const RESERVED_OFFSET = 1 + 8;
+export const LEAF_OFFSET = RESERVED_OFFSET + 8 + 8;
+export const LEAF_END = LEAF_OFFSET + 32;
 /** Keys and values are padded to a multiple of this. */
 const ALIGNMENT = 8;
 

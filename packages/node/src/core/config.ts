@@ -28,8 +28,6 @@ export interface CoreConfig extends LogConfig {
    * every node can go back to its earlier release. Default: one hour.
    */
   readonly upgradeAfterMs?: number;
-  /** The node of an embedded ledger, which is the only one of its service. */
-  readonly isEmbedded?: boolean;
   /**
    * As primary, this node lets a spare take the place of a node that has been silent for this long,
    * in ms. Default: five minutes.

@@ -35,6 +35,7 @@ export const FORMATS = {
   ballot: { name: "ballot/2", number: "BALLOT_LABEL in packages/wire/src/api/governance.ts" },
   entry: { name: "entry/1", number: "VERSION in packages/ledger/src/entry/encode-entry.ts" },
   snapshot: { name: "snapshot/1", number: "VERSION in packages/ledger/src/snapshot/encode-snapshot.ts" },
+  sealing: { name: "sealing/2", number: "RESERVED in packages/ledger/src/entry/sealing.ts" },
   receiptLink: { name: "receipt-link/1", number: "VERSION in packages/receipt/src/link.ts" },
 } as const satisfies Record<string, Format>;
 

@@ -2,6 +2,7 @@
 import { pemEncode } from "@sealane/crypto";
 import { decodeEntry, LedgerSecrets } from "@sealane/ledger";
 import { Ledger } from "@sealane/ledger/append";
+import { stampFor } from "@sealane/ledger/internal";
 import { decodeSnapshot, encodeSnapshot } from "@sealane/ledger/snapshot";
 import { linkTo, openLink } from "@sealane/receipt/link";
 import { fromUtf8, seqno, utf8, view } from "@sealane/wire";
@@ -21,6 +22,9 @@ export function storedSamples(): readonly Sample[] {
   const transaction = ledger.append({ view: view(7), writeSet, claimsDigest });
   const certificatePem = pemEncode("CERTIFICATE", alice.certificate);
   const signature = ledger.appendSignature({ view: view(7), nodeId: alice.id, keyPair: alice.keyPair, certificatePem });
+
+  const empty = { get: () => undefined, versionOf: () => undefined, size: () => 0, changedAt: () => 0 };
+  const stamped = stampFor(2, suite, secrets, empty, { view: view(7), seqno: seqno(3), writeSet }, 1_000);
 
   const maps = names.map((name) => ({ name, changedAt: 1, entries: [{ key, value, writtenAt: 1 }] }));
   const start = { seqno: seqno(2), leaf: filled(32, 0x1e), viewHistory: [1, 1, 2] };
@@ -45,6 +49,20 @@ export function storedSamples(): readonly Sample[] {
       name: "state",
       value: { seqno: 2, privateMaps: maps.slice(0, 1), publicMaps: maps.slice(1) },
       encoded: encodeSnapshot(suite, secrets, { ...start, maps }).bytes,
+      decode: (bytes) => decodeSnapshot(suite, secrets, bytes),
+    },
+    {
+      format: FORMATS.sealing,
+      name: "transaction",
+      value: { view: 7, seqno: 3, writeSet: stamped.writeSet },
+      encoded: ledger.append({ view: view(7), ...stamped }).bytes,
+      decode: (bytes) => decodeEntry(suite, secrets, bytes),
+    },
+    {
+      format: FORMATS.sealing,
+      name: "state",
+      value: { seqno: 2, privateMaps: maps.slice(0, 1), publicMaps: maps.slice(1) },
+      encoded: encodeSnapshot(suite, secrets, { ...start, maps, sealing: 2 }).bytes,
       decode: (bytes) => decodeSnapshot(suite, secrets, bytes),
     },
     {

@@ -4,6 +4,7 @@ import type { LedgerEntry } from "@sealane/ledger/append";
 import type { NodeId, Seqno, TxId } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
 import type { Outputs } from "../../base/outputs.js";
+import type { Formats } from "../../base/tables.js";
 import type { KeptSecret } from "../state/known-secrets.js";
 import type { HardState } from "../state/replay.js";
 
@@ -28,6 +29,15 @@ export type StorageOutput =
   | { readonly type: "commit"; readonly seqno: Seqno; readonly reconfigures: boolean };
 
 /**
+ * Note in the node's directory that it needs a release that knows these formats. Do that before the
+ * next `persisted`. Then hand in `bound`.
+ */
+export interface BindOutput {
+  readonly type: "bind";
+  readonly needs: Formats;
+}
+
+/**
  * The service has issued a new certificate for this node, or for itself. Keep them, and show them
  * to clients. All are DER.
  */
@@ -50,7 +60,7 @@ export type SnapshotOutput =
 
 /** Where the results of the log go. */
 export interface LogListeners {
-  readonly outputs: Outputs<StorageOutput | CertificateOutput | SnapshotOutput>;
+  readonly outputs: Outputs<StorageOutput | BindOutput | CertificateOutput | SnapshotOutput>;
   /** Must not enter the log before the current call to it has returned. */
   readonly tell: (event: LogEvent) => void;
 }

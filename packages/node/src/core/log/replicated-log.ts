@@ -24,6 +24,7 @@ import type { LogListeners } from "./log-output.js";
 import { openReplica } from "./open-replica.js";
 import { OwnCertificate } from "./own-certificate.js";
 import { PendingAppends } from "./pending-appends.js";
+import { SealingPolicy } from "./sealing-policy.js";
 import { SigningPolicy } from "./signing-policy.js";
 import { Snapshots } from "./snapshots.js";
 import { OwnStanding } from "./standing.js";
@@ -40,6 +41,7 @@ export class ReplicatedLog {
   readonly #outputs: LogListeners["outputs"];
   readonly #tell: LogListeners["tell"];
   readonly #signing: SigningPolicy;
+  readonly #sealing: SealingPolicy;
   readonly #pending = new PendingAppends();
   readonly #changes: LogChanges;
   readonly #services: KnownServices;
@@ -59,6 +61,7 @@ export class ReplicatedLog {
     ({ machine: this.#machine, outputs: this.#outputs, tell: this.#tell } = parts);
     this.state = "replay" in start ? start.replay.state : new LogState(config);
     this.#signing = new SigningPolicy(config.signing);
+    this.#sealing = new SealingPolicy(config, this.state.store, this.#outputs);
     this.#services = new KnownServices(config);
     this.#certificate = new OwnCertificate(config, this.#services, this.#outputs);
     const begunFrom = "replay" in start ? start.replay.snapshotSeqno : undefined;
@@ -168,8 +171,9 @@ export class ReplicatedLog {
       );
     }
     const { view } = this.replica;
-    const { writeSet, commitment } = this.state.stamped(view, changes, this.#machine.agreedTime(nowMs));
-    const entry = this.state.ledger.append({ view, writeSet, flags, claimsDigest, commitment });
+    const time = this.#machine.agreedTime(nowMs);
+    const { writeSet, commitment, sealing } = this.state.stamped(view, changes, time, this.#sealing.next(changes));
+    const entry = this.state.ledger.append({ view, writeSet, flags, claimsDigest, commitment, sealing });
     this.#signing.handleEntry(configurationIn(writeSet) !== undefined, nowMs, changesIn(writeSet));
     this.#replicate(entry, writeSet, nowMs);
     return { view: entry.view, seqno: entry.seqno };
@@ -336,6 +340,7 @@ export class ReplicatedLog {
       // Receipts need a certificate from the identity that signs with the node.
       certificatePem: this.state.certificateOf(id) ?? this.#certificate.current.pem,
       endsChunk: this.snapshots.isDue(seqno(this.replica.lastSeqno + 1)),
+      sealing: this.#sealing.next([]),
     });
     this.#signing.handleSignature(entry.seqno, nowMs);
     this.#replicate(entry, entry.writeSet, nowMs);

@@ -25,6 +25,8 @@ export interface LogConfig extends LogKeys, Voting {
   readonly snapshotEvery?: number;
   /** Given on the nodes of an attested service, and on no others. */
   readonly attested?: Attested;
+  /** The node of an embedded ledger, which is the only one of its service. */
+  readonly isEmbedded?: boolean;
 }
 
 /** What a node proves about itself, and how it checks what others prove. */

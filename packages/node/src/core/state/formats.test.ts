@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { LoneCore } from "../../../test/lone-core.js";
 import { FORMATS_NEWEST } from "./formats.js";
 
-it("these are the formats 4. If you change one, add a set of formats", () => {
+it("these are the formats 5. If you change one, add a set of formats", () => {
   const node = new LoneCore();
   const [entry] = node.settle().flatMap((output) => (output.type === "append" ? output.entries : []));
   const init = new Reader(
@@ -26,6 +26,6 @@ it("these are the formats 4. If you change one, add a set of formats", () => {
     heartbeatBytes: heartbeat.length,
     forwardedFormat: encodeForwardedHeader({ type: "calls", view: view(2) })[8],
   }).toEqual({
-    ...{ formats: 4, entryVersion: 1, initKindAndVersion: [16, 2], heartbeatBytes: 97, forwardedFormat: 1 },
+    ...{ formats: 5, entryVersion: 1, initKindAndVersion: [16, 2], heartbeatBytes: 97, forwardedFormat: 1 },
   });
 });

@@ -29,8 +29,9 @@ export interface Release {
  *    numbers with more digits than a double keeps. Entries have stamps.
  * 4. The same, and records may be appended. No primary changes or removes such a record.
  *    Statements may name the codecs of a map's keys. Nodes refuse version 2 of the channel.
+ * 5. The same, and entries and snapshots have version 2 of the sealing.
  */
-export const FORMATS_NEWEST = 4;
+export const FORMATS_NEWEST = 5;
 /** The first formats in which the ledger records migrations. */
 export const FORMATS_WITH_MIGRATIONS = 2;
 /** The first formats in which every primary sends the log to learners. */
@@ -41,6 +42,8 @@ export const FORMATS_WITH_STAMPS = 3;
 export const FORMATS_WITH_KEY_CODECS = 4;
 /** The first formats whose nodes all know version 3 of the channel. */
 export const FORMATS_WITH_HYBRID_CHANNELS = 4;
+/** The first formats whose keys and nonces stay unique if a directory is put back. */
+export const FORMATS_WITH_SEALING_2 = 5;
 
 /** A release without a name, for cores that no package runs. */
 export const THIS_RELEASE: Release = { name: "this release", formats: FORMATS_NEWEST };

@@ -8,6 +8,7 @@ import { type IndexedMap, Store } from "@sealane/kv";
 import type { PageFile } from "@sealane/kv/internal";
 import { type BuiltReceipt, type DecodedEntry, LedgerError, type LedgerSecret, receiptOf } from "@sealane/ledger";
 import { Ledger, type LedgerEntry, type ServiceSigner, splitEntries } from "@sealane/ledger/append";
+import type { Sealing } from "@sealane/ledger/internal";
 import type { SnapshotInput } from "@sealane/ledger/snapshot";
 import { formatTxId, type NodeId, type Seqno, seqno, type TxId, type View, type WriteSet } from "@sealane/wire";
 import { SINGLE, serviceFormats } from "../../base/tables.js";
@@ -151,9 +152,9 @@ export class LogState {
    * @param now - In ms since 1970.
    * @returns the write set of the next entry with its stamp, if the service uses stamps.
    */
-  stamped(view: View, writeSet: WriteSet, now: number): Stamped {
+  stamped(view: View, writeSet: WriteSet, now: number, sealing: Sealing = 1): Stamped {
     const entry = { view, seqno: seqno(this.ledger.lastSeqno + 1), writeSet };
-    return withStamp(this.suite, this.secrets.current, this.store.read("latest"), entry, now);
+    return withStamp(this.suite, this.secrets.current, this.store.read("latest"), entry, now, sealing);
   }
 
   /**

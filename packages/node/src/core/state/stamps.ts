@@ -2,7 +2,8 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import type { StateReader } from "@sealane/kv";
 import type { LedgerSecrets } from "@sealane/ledger";
-import { addStamp, STAMP_TABLE } from "@sealane/ledger/append";
+import { STAMP_TABLE } from "@sealane/ledger/append";
+import { type Sealing, stampFor } from "@sealane/ledger/internal";
 import type { TxId, WriteSet } from "@sealane/wire";
 import { formatsIn } from "../../base/tables.js";
 import { FORMATS_WITH_STAMPS } from "./formats.js";
@@ -11,6 +12,8 @@ import { formatsWrittenIn } from "./tables.js";
 export interface Stamped {
   readonly writeSet: WriteSet;
   readonly commitment?: Uint8Array;
+  /** @internal */
+  readonly sealing?: Sealing;
 }
 
 /**
@@ -23,9 +26,10 @@ export function withStamp(
   state: StateReader,
   entry: TxId & { readonly writeSet: WriteSet },
   now: number,
+  sealing: Sealing,
 ): Stamped {
   const { seqno, writeSet } = entry;
   const formats = (): number => (seqno === 1 ? (formatsWrittenIn(writeSet)?.formats ?? 0) : formatsIn(state));
   const hasStamps = state.size(STAMP_TABLE) > 0 || formats() >= FORMATS_WITH_STAMPS;
-  return hasStamps ? addStamp(suite, secrets, state, entry, now) : entry;
+  return hasStamps ? stampFor(sealing, suite, secrets, state, entry, now) : entry;
 }

@@ -7,8 +7,7 @@ import { clearInterval, clearTimeout, setInterval, setTimeout } from "node:timer
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";
-import type { BindOutput } from "../../core/features/upgrades/releases.js";
-import type { StorageOutput as LogStorageOutput } from "../../core/log/log-output.js";
+import type { BindOutput, StorageOutput as LogStorageOutput } from "../../core/log/log-output.js";
 import type { HardState } from "../../core/state/replay.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";

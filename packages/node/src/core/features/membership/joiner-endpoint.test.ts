@@ -13,7 +13,7 @@ it("a request to join writes nothing, and the node's latest addresses are shown"
   const certificate = createSelfSigned(suite, keyPair, { name: "joiner", hosts: [], ...ALWAYS });
   for (const apiAddress of ["joiner.example:1", "joiner.example:2"]) {
     const body = { publicKey: base64(keyPair.publicKey.spki), nodeAddress: "joiner.example:3", apiAddress };
-    const id = world.request("POST", "/node/join?formats=4", body, certificate);
+    const id = world.request("POST", "/node/join?formats=5", body, certificate);
     expect(world.settle()).toContainEqual(expect.objectContaining({ type: "respond", id, status: 200 }));
     expect(world.core.state(0).nodes).toMatchObject([{}, { status: "pending", apiAddress }]);
   }

@@ -4,11 +4,12 @@ import { members, suite, World } from "../../../../test/core/governance-world.js
 import { recordsApp } from "../../../app/records-app.js";
 import { OutputQueue } from "../../../base/outputs.js";
 import { formatsIn } from "../../../base/tables.js";
+import type { BindOutput } from "../../log/log-output.js";
 import { Fitness } from "../../requests/fitness.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { FORMATS_NEWEST } from "../../state/formats.js";
 import { migratorOf } from "./migrator.js";
-import { type BindOutput, Releases } from "./releases.js";
+import { Releases } from "./releases.js";
 
 const timing = { electionTimeoutMs: 1_000, heartbeatMs: 100, commitTimeoutMs: 1_000 };
 const NEXT = { name: "next", formats: FORMATS_NEWEST + 1 };

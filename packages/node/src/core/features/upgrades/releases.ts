@@ -19,8 +19,9 @@ import { migrationProgress } from "../../../app/migrations.js";
 import { NODE_DEFAULTS } from "../../../base/defaults.js";
 import { unlessThrown } from "../../../base/errors.js";
 import type { Answer } from "../../../base/request.js";
-import { type Formats, formatsIn, SINGLE, serviceFormats } from "../../../base/tables.js";
+import { formatsIn, SINGLE, serviceFormats } from "../../../base/tables.js";
 import type { Duty } from "../../feature.js";
+import type { BindOutput } from "../../log/log-output.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { FORMATS_WITH_STAMPS, type Release, THIS_RELEASE } from "../../state/formats.js";
@@ -31,15 +32,6 @@ import type { Migrator } from "./migrator.js";
 const REPORT_HEARTBEATS = 20;
 /** A report counts for this many times as long. */
 const REPORTS_MISSED_MAX = 3;
-
-/**
- * Note in the node's directory that it needs a release that knows these formats. Then hand in
- * `bound`.
- */
-export interface BindOutput {
-  readonly type: "bind";
-  readonly needs: Formats;
-}
 
 interface Report {
   readonly release: NodeRelease;
@@ -103,6 +95,7 @@ export class Releases implements Duty {
   /** The directory is bound. The primary should hear it at once. */
   handleBound(formats: number): void {
     this.#boundTo = formats;
+    this.#bindingTo = Math.max(this.#bindingTo, formats);
     this.#reportedTo = undefined;
     this.#lookMs = Number.NEGATIVE_INFINITY;
   }
@@ -179,11 +172,11 @@ export class Releases implements Duty {
   }
 
   /**
-   * An embedded ledger switches with its first append. Until then its program can go back to
-   * 0.4.0, and a newer command that only looks into the folder does not lock that program out.
+   * An embedded ledger switches once a write has bound its directory (`SealingPolicy`). Until then
+   * its program can go back, and a newer command that only looks does not lock that program out.
    */
   #keeps(formats: number): boolean {
-    return this.#config.isEmbedded === true && formats === FORMATS_WITH_STAMPS;
+    return this.#config.isEmbedded === true && formats >= FORMATS_WITH_STAMPS && this.#boundTo <= formats;
   }
 
   get #ownReport(): NodeRelease {

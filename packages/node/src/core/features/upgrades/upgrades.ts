@@ -2,12 +2,13 @@
 import { parseExactJson, parseNodeRelease, type UpgradeState } from "@sealane/wire/api";
 import { RequestError } from "../../../base/errors.js";
 import type { Feature } from "../../feature.js";
+import type { BindOutput } from "../../log/log-output.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { assertMayMigrate } from "../../state/formats.js";
 import { nodeInfos } from "../../state/tables.js";
 import { migratorOf } from "./migrator.js";
 import { ownership } from "./ownership.js";
-import { type BindOutput, Releases } from "./releases.js";
+import { Releases } from "./releases.js";
 
 export function upgrades(parts: NodeParts<BindOutput>): Feature & { state(): UpgradeState } {
   const { config, log, forwarder } = parts;
