@@ -75,12 +75,13 @@ export function ownership({ config, log, outputs, execution: { fitness } }: Node
    */
   function look(): void {
     const latest = log.store.read("latest");
-    const isOther = claim.isVisitor !== true && fitness.isOther(latest);
-    const own = isOther ? latest.map(nodeInfos).get(config.id) : undefined;
-    if (own?.status === "Trusted" && log.standing.phase === "joining") throw refusal(latest);
-    if (isOther && !wasOther && own !== undefined)
-      outputs.observe?.({ type: "application-failed", what: "this node", why: refusal(latest).message });
-    wasOther = isOther && own !== undefined;
+    // A joiner replays the past first. Only its own record shows that it has reached the present.
+    const isOther = claim.isVisitor !== true && fitness.isOther(latest) && latest.map(nodeInfos).has(config.id);
+    const isNews = isOther && !wasOther;
+    wasOther = isOther;
+    if (!isNews) return;
+    if (log.standing.phase === "joining") throw refusal(latest);
+    outputs.observe?.({ type: "application-failed", what: "this node", why: refusal(latest).message });
   }
 
   return { duty, admit, assertMayStart, look };
