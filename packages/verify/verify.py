@@ -57,7 +57,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # this release
+    "64914a1943839c674aa5c5a90e515f4a5a8fbb2d116b8630abdfbbe179ff8d28",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1286,9 +1286,11 @@ def weakest(*levels):
     return min(levels, key=rank)
 
 
-def user_of(record):
-    """Returns the roles and credentials that a row of the map of users holds (P 5.8)."""
+def user_of(caller, record):
+    """Returns the roles and credentials that a row of the map of users gives a caller (P 5.8)."""
     if record is None or record.value is None:
+        return None
+    if caller.endswith(" (program's word)") or caller.startswith(("migration\t", "statement\t")):
         return None
     user = parse_json(record.value)
     return {"roles": read(user["roles"], [text]), "credentials": user["credentials"], "txId": record.txId.text}
@@ -1339,7 +1341,7 @@ def check_bundle(given, trust, policy):
         is_own = row and (callers.map, callers.key.decode(), entry) == (USERS_MAP, row.caller, row.txId)
         need(is_own, "the proof of the caller is about somebody else")
         facts.level = weakest(facts.level, side_level(facts, callers, callers.lacks_no_change, is_witnessed))
-        row.user = user_of(callers.row if callers.row and callers.row.txId != row.txId else None)
+        row.user = user_of(row.caller, callers.row if callers.row and callers.row.txId != row.txId else None)
     facts.has_salt, facts.has_timestamps = bundle.salt is not None, bundle.timestamps is not None
     facts.reading = reading_of(facts, "key", row is None, row)
     facts.decoded = {"key": decoded(facts.key, form_of((facts.reading.codecs or [None])[-1]))}
@@ -1436,7 +1438,7 @@ def check_changes(file, trust, is_witnessed, on_row, has_callers):
         if has_callers:
             seqnos, rows = records.get(row.caller, ([], []))
             earlier = bisect_left(seqnos, row.txId.seqno)
-            row.user = user_of(rows[earlier - 1] if earlier else None)
+            row.user = user_of(row.caller, rows[earlier - 1] if earlier else None)
         on_row(row)
     facts, seen = pages.end(), of_values or of_removal
     if facts.keyCodecs is None and facts.prefix and seen not in ([], ["plain"]):

@@ -7,7 +7,7 @@ import { type Invalid, verify } from "@sealane/verify";
 import { bundleText, USERS_MAP } from "@sealane/verify/parts";
 import { formatTxId, migrationOf, utf8 } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
-import { isDate } from "@sealane/wire/internal";
+import { isDate, reservedFor } from "@sealane/wire/internal";
 import { answerOfKind } from "./endpoint-kind.js";
 import { ClientError, malformed } from "./errors.js";
 import type { ProofRequest, ReceiptChecks, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
@@ -68,6 +68,8 @@ async function withCaller(client: Client, alone: VerifiedProof, request: ProofRe
   const recordAt = (at: string) => getProof(client, { endpoint }, { ...request, at, callers: false });
   const { view, seqno } = change.txId;
   let user = await recordAt(formatTxId(change.txId));
+  // The verifiers of earlier releases would give this caller the roles of a user with such an id.
+  if (user.facts.change !== undefined && reservedFor(change.caller) !== undefined) return alone;
   if (user.facts.change?.txId.seqno === seqno) {
     // The entry has changed its caller's record too. A view begins with an entry of its primary, so
     // the entry before a caller's has the same view.

@@ -1,6 +1,6 @@
 /** The proof of a caller, if the proven entry also changes that caller's record. */
 import { writeFile } from "node:fs/promises";
-import { defineApp, everyone, putUser, removeUser, write } from "@sealane/node/app";
+import { defineApp, everyone, putUser, recordsApp, removeUser, write } from "@sealane/node/app";
 import { verify } from "@sealane/verify";
 import { bundleText, USERS_MAP } from "@sealane/verify/parts";
 import { utf8 } from "@sealane/wire";
@@ -61,4 +61,37 @@ test.each([false, true])("it shows the roles from before the entry (recorded: %s
     expect(result === "proven" ? (facts.user?.roles ?? null) : result).toEqual(expected);
     expect([other.result, other.level, other.change?.user?.roles]).toEqual([result, level, facts?.user?.roles]);
   }
+});
+
+test("a name that nobody has checked gets no roles, although an earlier release has added such a user", async () => {
+  const [name, record] = ["ada (program's word)", '{"roles":["admin"],"credentials":[]}'];
+  const handler = (tx) => tx.put(USERS_MAP, utf8(name), utf8(record));
+  const old = defineApp({ name: "old", endpoints: { "PUT /user": write({ allow: everyone, handler }) } });
+  const folder = await newFolder();
+  let now = Date.UTC(2025, 0, 1);
+  const ledger = await opened(folder, {
+    app: { ...recordsApp, routes: [...recordsApp.routes, ...old.routes] },
+    clock: () => now,
+  });
+  const { serviceCertificate } = ledger;
+  await ledger.call("PUT /user");
+  const { key, txId } = await ledger.append("approved", { as: "ada" });
+  const to = new Date(now + 1);
+  now += 60_000;
+  const made = await ledger.proof(key, { callers: true });
+  expect(made.proof).not.toContain("admin");
+
+  const endpoint = `/node/maps/${USERS_MAP}/history?key=${encodeURIComponent(name)}`;
+  const files = {
+    "bundle.json": bundleText({ proof: made.proof, callers: (await ledger.proof({ endpoint }, { at: txId })).proof }),
+    "report.html": await new Response(await ledger.report({ to, callers: true })).text(),
+  };
+  for (const [file, text] of Object.entries({ ...files, "own.pem": serviceCertificate }))
+    await writeFile(`${folder}/${file}`, text);
+  const rows = [];
+  await verify(files["report.html"], { serviceCertificate, onRows: (some) => void rows.push(...some) });
+  const { facts } = await verify(files["bundle.json"], { serviceCertificate });
+  const cases = [["bundle.json"], ["report.html", "--list"]].map((words) => [...words, "--service-cert", "own.pem"]);
+  const [bundle, report] = verifyInPython(cases, folder);
+  expect([facts, rows[0], bundle.change, report.rows[0]].map(({ user }) => user)).toEqual([null, null, null, null]);
 });

@@ -198,6 +198,7 @@ describe("users", () => {
     const me = (key: string) => ask("GET /me", "", { "x-api-key": key });
     expect([add(ask, "Zoë@example.com", "z", "admin:read"), add(ask, "ada@example.org", "a")]).toEqual([200, 200]);
     expect([add(ask, "Zoe\u0308", "x"), add(ask, "a\nb", "x"), add(ask, "a", "x", "\u202eb")]).toEqual([400, 400, 400]);
+    expect(add(ask, "ada (program's word)", "x")).toBe(400);
     ask.lone.core.handle(
       { type: "issuer-keys", issuer: ISSUER, keys: { keys: [{ kty: "RSA", n: "AQAB", e: "AQAB" }] } },
       0,

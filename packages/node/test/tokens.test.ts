@@ -5,7 +5,7 @@ import { parseIssuerKeys } from "@sealane/wire/api";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { describe, expect, it } from "vitest";
 import { FETCH_EVERY_MS } from "../src/core/features/application/issuer-keys.js";
-import { type Authenticator, authenticated, defineApp, everyone, jwt, read } from "../src/index.js";
+import { type Authenticator, authenticated, defineApp, everyone, jwt, putUser, read, write } from "../src/index.js";
 import { LoneCore } from "./lone-core.js";
 
 const ISSUER = "https://login.example.com";
@@ -29,6 +29,10 @@ class Service {
       endpoints: {
         "GET /me": read({ allow: authenticated, handler: (_state, { caller }) => caller }),
         "GET /open": read({ allow: everyone, handler: (_state, { caller }) => ({ caller }) }),
+        "PUT /users/:id": write({
+          allow: everyone,
+          handler: (tx, { params }) => putUser(tx, params.id, { roles: ["admin"], credentials: [] }),
+        }),
       },
     });
     this.node = new LoneCore({}, undefined, undefined, { app, tokens, fetchesKeys: true, tellsHost: true });
@@ -57,6 +61,17 @@ class Service {
     return body.error === undefined ? body : `${answer?.status} ${body.error.message}`;
   }
 }
+
+it("refuses a token while an older user has its id, because a proof would show that user's roles", async () => {
+  const service = new Service(jwt({ issuer: ISSUER, audience: "shop" }));
+  const request = { id: 0, method: "PUT", path: "/users/ada@login.example.com", headers: {}, body: new Uint8Array() };
+  service.node.core.handle({ type: "request", request }, service.node.nowMs);
+  service.node.settle();
+  service.fetched([jwk]);
+  const ask = async (sub) => service.ask(await signed({ iss: ISSUER, aud: "shop", sub }));
+  expect(await ask("ada")).toMatch(/^401 A user of the service has the id/);
+  expect(await ask("bob")).toMatchObject({ id: "bob@login.example.com" });
+});
 
 const KEYCLOAK = "https://id.example.com/realms/shop";
 const ENTRA = "https://login.example.com/6f1c0d52-93aa-4a0e-8c55-0b7d3e2f1a90/v2.0";

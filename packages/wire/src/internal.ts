@@ -8,6 +8,7 @@ export * as shape from "./api/stored-shapes.js";
 export { type JoinerApp, parseJoinerApp, unableToLead } from "./api/upgrade.js";
 export { callerParts, isCaller } from "./program-caller.js";
 export { isRecoveryName, recoveryName } from "./recovery-name.js";
+export { reservedFor } from "./reserved-caller.js";
 export { withLongEscapes } from "./safe-text.js";
 export { isStrayFile } from "./stray-files.js";
 export { isDate } from "./unknown.js";

@@ -1,6 +1,6 @@
 /** The caller of an entry whom an embedded program has named (docs/embedded.md). */
 
-/** It follows the name. Nodes refuse a user whose id ends so. */
+/** It follows the name. No user gets such an id, and no proof takes such a caller for a user. */
 export const PROGRAM_SUFFIX = " (program's word)";
 
 /** Splits a caller as the ledger records it. */

@@ -6,8 +6,8 @@
  */
 import type { CryptoSuite, TokenSignatures } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
-import { isStatementCaller, PROGRAM_SUFFIX } from "@sealane/wire";
-import { migrationOf } from "@sealane/wire/api";
+import { PROGRAM_SUFFIX } from "@sealane/wire";
+import { reservedFor } from "@sealane/wire/internal";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../base/errors.js";
 import { atOnce } from "./at-once.js";
@@ -134,10 +134,8 @@ export function identify(
     try {
       const caller = atOnce(authenticator.identify(credentials, context));
       if (caller === undefined) continue;
-      const id = String(caller.id);
-      if (migrationOf(id) === undefined && !isStatementCaller(id) && !id.endsWith(PROGRAM_SUFFIX)) return caller;
-      let use = isStatementCaller(id) ? "statements" : "migrations";
-      if (id.endsWith(PROGRAM_SUFFIX)) use = "embedded programs";
+      const use = reservedFor(String(caller.id));
+      if (use === undefined) return caller;
       throw new RequestError("unauthenticated", `The ledger keeps this caller's id for ${use}. Use another id.`);
     } catch (error) {
       if (!(error instanceof NotMine)) throw error;

@@ -11,6 +11,7 @@ import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
 import { RequestError } from "../base/errors.js";
 import { type AuthenticationContext, type Authenticator, NotMine } from "./callers.js";
 import { type Claims, type Token, tokenIn } from "./token.js";
+import { userWith } from "./users.js";
 
 /** The clocks of an issuer and of the primary may differ by this many seconds. */
 const CLOCK_SKEW_S = 60;
@@ -79,7 +80,14 @@ export function jwt(options: JwtOptions | JwtChoices): Authenticator {
       if (context.now / 1_000 >= exp + CLOCK_SKEW_S) throw refused("This token has expired");
       if (context.now / 1_000 < nbf - CLOCK_SKEW_S) throw refused("This token is not valid yet");
       requireSignature(token, issuer, context);
-      return { id: `${sub}@${host}`, roles: roles?.(claims) ?? textsIn(claims, rolesClaim) };
+      const id = `${sub}@${host}`;
+      // The user is older than this issuer. A proof would show that user's roles for this caller.
+      if (userWith(context.state, id) !== undefined)
+        throw new RequestError(
+          "unauthenticated",
+          "A user of the service has the id that this token names. Ask the operators to remove that user.",
+        );
+      return { id, roles: roles?.(claims) ?? textsIn(claims, rolesClaim) };
     },
   };
 }

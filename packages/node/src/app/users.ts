@@ -18,6 +18,7 @@ import {
   type User,
   type UsersPage,
 } from "@sealane/wire/api";
+import { reservedFor } from "@sealane/wire/internal";
 import { conflict, malformed, RequestError } from "../base/errors.js";
 import { assertTakesAnyData } from "../base/tables.js";
 import type { AuthenticationContext, Authenticator, Caller } from "./callers.js";
@@ -85,6 +86,8 @@ function assertMayStore(state: Reader, roles: readonly string[]): void {
 /** @throws RequestError `conflict` and `malformed`, like `putUser`. */
 export function assertMayPut(state: Reader, id: string, { roles, credentials }: User): void {
   if (!isName(id, USER_ID_CHARS_MAX)) throw malformed(`A user's id has ${nameRule(USER_ID_CHARS_MAX)}.`);
+  const use = reservedFor(id);
+  if (use !== undefined) throw malformed(`The ledger keeps such ids for ${use}. Choose another id.`);
   // Otherwise two users, or two roles, could look the same.
   if ([id, ...roles].some((name) => name !== name.normalize())) {
     throw malformed("Write the id and the roles of a user in the Unicode form NFC, in which ë is one character.");

@@ -1,5 +1,6 @@
 /** Shows which roles and credentials a caller had at a change (docs/spec/proofs.md §5.8). */
 import { equalBytes, fieldsOf, formatTxId, hex, utf8 } from "@sealane/wire";
+import { reservedFor } from "@sealane/wire/internal";
 import { membersIn } from "./document.js";
 import { falseProof } from "./errors.js";
 import { ExportCheck } from "./export-check.js";
@@ -32,11 +33,8 @@ export async function withCaller(facts: ProofFacts, page: string, options: Proof
     else if (isSameChange(answer.change, change)) callers = { ...callers, confirmedBy: reference.type };
     else throw falseProof(`the ${reference.type} has another record of its caller`);
   }
-  return {
-    ...facts,
-    callers,
-    user: change === undefined || change.txId.seqno === txId.seqno ? null : recordOf(change),
-  };
+  const isUser = mayBeUser(caller) && change !== undefined && change.txId.seqno !== txId.seqno;
+  return { ...facts, callers, user: isUser ? recordOf(change) : null };
 }
 
 /** Takes the pages of an export of all users, and then says who a caller was. */
@@ -70,7 +68,7 @@ export class CallersCheck {
   }
 
   userOf({ caller, txId }: ProvenChange): UserRecord | null {
-    const records = caller === undefined ? undefined : this.#records.get(hex(utf8(caller)));
+    const records = mayBeUser(caller) ? this.#records.get(hex(utf8(caller))) : undefined;
     return records?.findLast(({ seqno }) => seqno < txId.seqno)?.user ?? null;
   }
 
@@ -92,6 +90,11 @@ export class CallersCheck {
       return { ...part, confirmedBy: reference.type };
     throw falseProof(`the ${reference.type} has other records of its callers`);
   }
+}
+
+/** Earlier releases let a user have a reserved id. */
+function mayBeUser(caller: string | undefined): caller is string {
+  return caller !== undefined && reservedFor(caller) === undefined;
 }
 
 function recordOf({ txId, value }: ProvenChange): UserRecord | null {

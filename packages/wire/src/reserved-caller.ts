@@ -1,0 +1,14 @@
+/** The callers that the ledger records in a form of its own (docs/spec/proofs.md §5.8). */
+import { migrationOf } from "./api/migration-caller.js";
+import { PROGRAM_SUFFIX } from "./program-caller.js";
+import { isStatementCaller } from "./statement-caller.js";
+
+/**
+ * Nobody proves a reserved id, so it never stands for a user, even if the ledger has one with it.
+ * @returns what the id is reserved for, or undefined if a user may have it.
+ */
+export function reservedFor(id: string): "embedded programs" | "statements" | "migrations" | undefined {
+  if (id.endsWith(PROGRAM_SUFFIX)) return "embedded programs";
+  if (isStatementCaller(id)) return "statements";
+  return migrationOf(id) === undefined ? undefined : "migrations";
+}
