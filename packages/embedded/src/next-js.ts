@@ -1,15 +1,19 @@
 /** Keeps a ledger safe from the builds of Next.js, which delete and copy folders without a word. */
 import { existsSync } from "node:fs";
-import { isAbsolute, relative, resolve, sep } from "node:path";
+import { basename, isAbsolute, relative, resolve, sep } from "node:path";
 import { fieldsOf } from "@sealane/wire";
 
 const BUILD_DEFAULT = ".next";
+/** Each build has these, whatever its name is. */
+const BUILD_FILES = ["build-manifest.json", "routes-manifest.json"];
+const PROJECT_FILES = ["package.json", ...["js", "mjs", "ts", "mts"].map((type) => `next.config.${type}`)];
 const warned = new Set<string>();
 
 /** A folder that the next build empties, and the project to which it belongs. */
 interface Build {
   readonly path: string;
-  readonly project: string;
+  /** Undefined if it has no package.json. Nobody knows then in which folder `next` is started. */
+  readonly project: string | undefined;
 }
 
 /**
@@ -47,24 +51,39 @@ export function folderFor(path: string): string {
  * project, as it does for `next dev` and `next start`. But a folder that it finds may have entries.
  */
 function fromProject({ path: build, project }: Build, path: string): string {
-  const [found, meant] = [resolve(path), resolve(project, path)];
+  const found = resolve(path);
+  if (project === undefined) {
+    if (existsSync(found)) return found;
+    throw new TypeError(
+      `this server works in ${build}, which the next build of Next.js deletes, and nothing says where "${path}" begins. Give \`open\` an absolute path outside it`,
+    );
+  }
+  const meant = resolve(project, path);
   if (found === meant || !existsSync(found)) return meant;
   if (isWithin(build, found) || !existsSync(meant)) return found;
   throw new TypeError(`in this server, "${path}" may mean ${found} or ${meant}. Give \`open\` an absolute path`);
 }
 
 /**
- * It looks at no file of the build, because a new one may be under way. A server that was copied
- * away has no project around it, so nothing builds there.
+ * Finds a build by its own files, or by its place, because it has no files while it is made.
  * @param name - The path from a project to its build.
  */
 function buildAround(folder: string, name: string): Build | undefined {
   const parts = folder.split(sep);
-  const projects = parts.map((_, index) => parts.slice(0, index + 1).join(sep) + sep);
+  const above = parts.map((_, index) => resolve(parts.slice(0, index + 1).join(sep) + sep));
+  const has = (place: string) => (file: string) => existsSync(resolve(place, file));
   // The outermost counts, because a standalone server has a copy of its project within the build.
-  return projects
-    .map((project) => ({ project, path: resolve(project, name) }))
-    .find(({ project, path }) => isWithin(path, folder) && existsSync(resolve(project, "package.json")));
+  for (const [index, path] of above.entries()) {
+    const outside = above.slice(0, index);
+    const project = outside.find((each) => resolve(each, name) === path && has(each)("package.json"));
+    // A server that was copied away has no project around it, so nothing builds there.
+    const hasServer = () =>
+      isWithin(resolve(path, "standalone"), folder) &&
+      basename(path) === basename(name) &&
+      outside.some((each) => PROJECT_FILES.some(has(each)));
+    if (project !== undefined || BUILD_FILES.every(has(path)) || hasServer()) return { path, project };
+  }
+  return undefined;
 }
 
 function isWithin(folder: string, path: string): boolean {

@@ -91,6 +91,30 @@ test.each([
   expect(await readdir(server)).toContain("ledger");
 });
 
+test.each([
+  ["./.next", "apps/web/.next", "package.json"],
+  ["./build", "apps/web/build", "apps/web/next.config.mjs"],
+  ["./../../dist/web", "dist/web", "dist/web/build-manifest.json dist/web/routes-manifest.json"],
+])("a server in %s keeps no ledger there, although its project has no package.json", async (distDir, build, files) => {
+  const root = await newFolder();
+  const server = join(root, build, "standalone", "apps", "web");
+  await mkdir(server, { recursive: true });
+  for (const file of files.split(" ")) await writeFile(join(root, file), "{}");
+  inNext("__NEXT_PRIVATE_STANDALONE_CONFIG", JSON.stringify({ distDir }), server);
+  for (const path of ["./ledger", "../../../../new", join(server, "ledger")])
+    await expect(open(path)).rejects.toThrow(/next build of Next.js deletes.* path outside/);
+  expect(await readdir(server)).toEqual([]);
+  await (await open(join(root, "ledger"))).close();
+});
+
+test("`next start` keeps no ledger in a build whose name it does not tell", async () => {
+  const build = await newFolder("out");
+  await mkdir(build);
+  for (const name of ["build", "routes"]) await writeFile(join(build, `${name}-manifest.json`), "{}");
+  inNext("NEXT_RUNTIME", "nodejs", join(build, ".."));
+  await expect(open("./out/ledger")).rejects.toThrow(/next build of Next.js deletes/);
+});
+
 test("a path that climbs out of the build begins no second ledger", async () => {
   const { project } = await inStandalone("./.next");
   const [meant, found] = [join(project, "../../data"), join(project, "data")];
