@@ -1,13 +1,14 @@
 /** Saves small JSON files so that a crash leaves the old or the new one. Bytes become base64. */
 import * as fs from "node:fs";
 import { dirname } from "node:path";
-import { base64, fromBase64 } from "@sealane/wire";
+import { base64, errorCode, fromBase64 } from "@sealane/wire";
 
 /** @param kind - Names the content and its version, so that `load` takes no other file for it. */
 export function save(path: string, kind: string, content: object): void {
   const encode = (_: string, value: unknown) => (value instanceof Uint8Array ? { base64: base64(value) } : value);
   fs.writeFileSync(`${path}.new`, JSON.stringify({ kind, content }, encode, 2), { mode: 0o600, flush: true });
   fs.renameSync(`${path}.new`, path);
+  sync(path, "r+"); // Where no folder can be synced, this makes the new name durable.
   syncFolder(dirname(path));
 }
 
@@ -25,7 +26,19 @@ export function load<Content>(path: string, kind: string): Content {
 /** Makes the names in a folder durable. */
 export function syncFolder(path: string): void {
   if (process.platform === "win32") return; // Windows cannot sync a folder.
-  const folder = fs.openSync(path, "r");
-  fs.fsyncSync(folder);
-  fs.closeSync(folder);
+  try {
+    sync(path, "r");
+  } catch (error) {
+    // Neither can the shared folder of a virtual machine.
+    if (!/^(EINVAL|EBADF)$/.test(errorCode(error) ?? "")) throw error;
+  }
+}
+
+function sync(path: string, flags: string): void {
+  const file = fs.openSync(path, flags);
+  try {
+    fs.fsyncSync(file);
+  } finally {
+    fs.closeSync(file);
+  }
 }

@@ -3,10 +3,12 @@
  * (docs/spec/witnesses.md §9). A key without its memory would sign a second history. So the key is
  * written last, and is never used or made without the other file.
  */
+
 import { createHash, randomBytes } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { ownerProblem } from "@sealane/ledger/files/internal";
 import {
   createSigner,
   formatSigner,
@@ -47,6 +49,8 @@ export class StateDirectory<State> {
     const stateName = `${role}.json`;
     const keyFile = join(path, keyName);
     const stateFile = join(path, stateName);
+    const problem = await ownerProblem(path);
+    if (problem !== undefined) throw new OperateError("bad-state", problem, { option: "stateDir" });
     const names = (await readdir(path).catch(unlessMissing)) ?? [];
     if (!names.includes(keyName)) {
       const other = names.find((each) => each !== stateName && !LEFT_OVER.test(each) && !isStrayFile(each));

@@ -1,9 +1,11 @@
 /** Writes the file of `--out`. It appears whole and durable, or not at all. */
+
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { link, lstat } from "node:fs/promises";
 import { dirname } from "node:path";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { syncNewName } from "@sealane/ledger/files/internal";
 import { CliError } from "../cli-error.js";
 
 export interface NewFile {
@@ -50,6 +52,7 @@ async function takeName(draft: string, target: NewFile): Promise<void> {
     return nodeDisk.rename(draft, target.out); // FAT and some network drives have no links
   }
   await nodeDisk.remove(draft);
+  await syncNewName(target.out);
 }
 
 function taken({ out, force }: NewFile): CliError {

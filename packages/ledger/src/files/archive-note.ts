@@ -10,6 +10,7 @@ import { LedgerError } from "../errors.js";
 import { type Disk, unlessMissing } from "./disk.js";
 import { ledgerFile } from "./ledger-file.js";
 import { nodeDisk } from "./node-disk.js";
+import { handOver } from "./owner.js";
 import { writeAtomically } from "./whole-file.js";
 
 const NOTE = "archives.json";
@@ -46,6 +47,7 @@ export async function noteArchive(disk: Disk, directory: string, folder: string,
   const folders = [...before.folders.filter((other) => other !== target), target];
   const note = { version: 1, last: Math.max(last, before.last), folders };
   await writeAtomically(join(above, NOTE), `${JSON.stringify(note, undefined, 2)}\n`, { disk });
+  if (disk === nodeDisk) await handOver(join(above, NOTE));
 }
 
 function parsed(bytes: Uint8Array): unknown {

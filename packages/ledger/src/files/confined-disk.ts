@@ -12,7 +12,7 @@
  * below the root before it uses them, which does not stop an enemy who is fast enough.
  */
 import { existsSync, type Stats } from "node:fs";
-import { constants, type FileHandle, lstat, mkdir, open, rename, stat, unlink } from "node:fs/promises";
+import { constants, type FileHandle, lstat, mkdir, open, stat, unlink } from "node:fs/promises";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { errorCode } from "@sealane/wire";
 import { unless, unlessMissing } from "./disk.js";
@@ -76,7 +76,8 @@ export function confinedDisk(root: string): LocalDisk {
     },
     makeDirectory: async (path, permissions) => makeDirectory(inside(path), permissions),
     list: async (path, filesOnly) => inFolder(inside(path), (held) => nodeDisk.list(held, filesOnly)),
-    rename: async (from, to) => atName(inside(from), (source) => atName(inside(to), (held) => rename(source, held))),
+    rename: async (from, to) =>
+      atName(inside(from), (source) => atName(inside(to), (held) => nodeDisk.rename(source, held))),
     remove: async (path) => atName(inside(path), (held) => unlink(held)),
     syncDirectory: async (path) => inFolder(inside(path), nodeDisk.syncDirectory),
     locate: async (path) => locate(inside(path)),

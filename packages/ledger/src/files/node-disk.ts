@@ -1,6 +1,17 @@
 /** The local disk, through `node:fs`. */
 import { fstatSync, type Stats } from "node:fs";
-import { constants, type FileHandle, mkdir, open, readdir, realpath, rename, stat, unlink } from "node:fs/promises";
+import {
+  constants,
+  type FileHandle,
+  lstat,
+  mkdir,
+  open,
+  readdir,
+  realpath,
+  rename,
+  stat,
+  unlink,
+} from "node:fs/promises";
 import { basename, dirname, normalize } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { errorCode } from "@sealane/wire";
@@ -27,6 +38,11 @@ const IN_USE: ReadonlySet<unknown> = new Set(["EPERM", "EACCES", "EBUSY"]);
 /** A backup or a virus scanner closes a file soon. Together, the pauses take about 10 s. */
 const IN_USE_PAUSES_MS = [5, 10, 20, 50, 100, 200, ...Array.from({ length: 20 }, () => 500)];
 
+/** With these codes, a file system says that it cannot sync a directory, as PostgreSQL knows. */
+const NO_DIRECTORY_SYNC: ReadonlySet<unknown> = new Set(["EINVAL", "EBADF"]);
+/** Whether this process has met such a file system, as a shared folder of VirtualBox is. */
+let hasUnsyncedDirectory = false;
+
 /** A real disk. It also tells when a file was changed, and opens one with any flags. */
 export interface LocalDisk extends Disk {
   /** Like `open` of `node:fs/promises`. */
@@ -52,20 +68,46 @@ export const nodeDisk: LocalDisk = {
     return found.filter((each) => !(filesOnly && each.isDirectory())).map(({ name }) => name);
   },
   open: openWith((path, flags, permissions) => open(path, flags, permissions)),
-  rename: (from, to) => whenFree(() => rename(from, to)),
+  async rename(from, to) {
+    await whenFree(() => rename(from, to));
+    await syncNewName(to);
+  },
   remove: (path) => whenFree(() => unlink(path)),
   locate,
   async syncDirectory(directory) {
-    // Windows cannot sync a directory. NTFS makes such changes durable through its journal.
-    if (process.platform === "win32") return;
+    if (process.platform === "win32") return; // See `syncNewName`.
     const handle = await open(directory, "r");
     try {
       await handle.sync();
+    } catch (error) {
+      if (!NO_DIRECTORY_SYNC.has(errorCode(error))) throw error;
+      const warning = `the file system of ${directory} cannot sync a directory, so a power cut may lose new files`;
+      if (!hasUnsyncedDirectory) process.emitWarning(`${warning}. Keep real data on a local disk`, "Sealane");
+      hasUnsyncedDirectory = true;
     } finally {
       await handle.close();
     }
   },
 };
+
+/**
+ * Call this after a file has got a new name. Windows cannot sync a directory, and NTFS may write
+ * its journal long after a rename. But a sync of the file under its new name writes the journal
+ * too. So this does that wherever a directory cannot be synced, like PostgreSQL's `durable_rename`.
+ */
+export async function syncNewName(path: string): Promise<void> {
+  if (process.platform !== "win32" && !hasUnsyncedDirectory) return;
+  // Another process may have moved the file on. Windows syncs only what is open for writing.
+  const found = await lstat(path).catch(unlessMissing);
+  if (found?.isFile() !== true || (found.mode & 0o200) === 0) return;
+  const flags = constants.O_RDWR | constants.O_NOFOLLOW | constants.O_NONBLOCK;
+  const handle = await whenFree(() => open(path, flags)).catch(unlessMissing);
+  try {
+    await handle?.sync();
+  } finally {
+    await handle?.close();
+  }
+}
 
 export function openWith(openHandle: LocalDisk["openHandle"]): Disk["open"] {
   return async (path, mode, syncsWrites = false, permissions = 0o666) => {
@@ -95,7 +137,7 @@ export async function isDirectory(path: string): Promise<boolean> {
 }
 
 /** On Windows, tries again while another process has the file open. */
-async function whenFree(change: () => Promise<void>): Promise<void> {
+async function whenFree<T>(change: () => Promise<T>): Promise<T> {
   for (const pauseMs of process.platform === "win32" ? IN_USE_PAUSES_MS : []) {
     try {
       return await change();

@@ -1,8 +1,10 @@
 /** The publisher of a transparency log: its ledger, its key, and where the log goes. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { FileStore } from "@sealane/ledger/backup";
 import { directoryStore } from "@sealane/ledger/files";
+import { ownerProblem } from "@sealane/ledger/files/internal";
 import { formatKey, type LogProgress, parsePolicy, type WitnessPolicy } from "@sealane/ledger/witness";
 import { backupSource, holdsNode } from "@sealane/node";
 import { seqno } from "@sealane/wire";
@@ -61,6 +63,8 @@ export async function openPublisherWith<Location>(
   const from = await openStore(options.ledger);
   const { ledger, committedSeqno, certificate } = await openSource(from, options.serviceCertificate);
   if (typeof certificate !== "string") await certificate(); // before a key is made
+  const problem = typeof options.to === "string" ? await ownerProblem(options.to) : undefined;
+  if (problem !== undefined) throw new OperateError("bad-option", problem, { option: "to" });
   const store = await openStore(options.to);
   await checkIsPublic(store, { stateDir: directoryStore(options.stateDir), ledger: from });
   let former = options.formerLog === undefined ? formerLogIn(from) : await openStore(options.formerLog);

@@ -190,6 +190,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     { ...ledger, entry: "src/witness.ts" },
     { ...ledger, entry: "src/testing.ts" },
     beside(ledger, "src/files.ts", { node: "all" }),
+    beside(ledger, "src/files-internal.ts", { node: "all" }),
   ],
   "packages/transport": [
     transport,

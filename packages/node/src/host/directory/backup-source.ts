@@ -1,4 +1,5 @@
 /** The files in a node's directory that a backup copies, and the one that it leaves there. */
+
 import { readdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -10,6 +11,7 @@ import {
   nodeDisk,
   snapshotDirectory,
 } from "@sealane/ledger/files";
+import { handOver } from "@sealane/ledger/files/internal";
 import { errorCode, type Seqno } from "@sealane/wire";
 import { DataDir } from "./data-dir.js";
 import { readSmallFile } from "./small-files.js";
@@ -79,6 +81,7 @@ export async function noteBackup(path: string, lastSeqno?: number, onFailed?: (e
   await writeFile(join(path, BACKED_UP), `${lastSeqno ?? ""}`).catch((error: unknown) => {
     if (!["EACCES", "EPERM", "EROFS"].includes(errorCode(error) ?? "")) onFailed?.(error);
   });
+  await handOver(join(path, BACKED_UP));
 }
 
 /**

@@ -25,10 +25,12 @@
  * The host of an attested node writes this directory too (docs/threat-model.md). So such a node
  * reaches it only through `disk`, which is confined, and it has no `keyFiles`.
  */
+
 import { join, resolve } from "node:path";
 import type { QuoteFormat } from "@sealane/attestation/policy";
 import type { BackupPlace } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
+import { ownerProblem } from "@sealane/ledger/files/internal";
 import type { View } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { assertKnown } from "../../core/state/formats.js";
@@ -121,6 +123,8 @@ export class DataDir {
    * @throws NodeError `data-dir-in-use`, `data-dir-damaged`.
    */
   async claim(): Promise<void> {
+    const problem = this.keyFiles && (await ownerProblem(this.path));
+    if (problem !== undefined) throw new NodeError("data-dir-damaged", problem);
     try {
       await this.disk.makeDirectory(resolve(this.ledgerPath));
       const confined = this.attestation && this.disk;
