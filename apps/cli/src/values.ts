@@ -142,3 +142,8 @@ function readAddress(text: string): ListenAddress {
     throw error;
   }
 }
+
+/** The client takes `prefix: undefined` for a mistake, so a missing flag gives no option at all. */
+export function prefixIn({ prefix }: { readonly prefix?: string | undefined }): { readonly prefix?: string } {
+  return prefix === undefined ? {} : { prefix };
+}

@@ -68,9 +68,11 @@ test.each(["get", "state --prefix"])("`proof %s` is whole under an own codec onl
   expect((await run(`proof ${kind} {"hex":"3038"} --map padded --record`)).code).toBe(0);
 });
 
-test("the maker hears of an endpoint that has a prefix of its own", async () => {
+test("an endpoint that has another prefix of its own gives no file", async () => {
   const run = await shop();
-  expect(`${(await run("proof state --endpoint /notes/ada --prefix bob")).err}`).toContain("ignored --prefix");
+  expect(`${(await run("proof state --endpoint /notes/ada --prefix bob")).err}`).toContain(
+    'changes the parameter "prefix"',
+  );
   expect(`${(await run("proof state --endpoint /notes/ada")).err}`).toBe("");
 });
 

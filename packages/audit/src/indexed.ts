@@ -17,7 +17,7 @@ export function pagesOf({ proofs, signal }: OpenLog, part: Part, record?: boolea
   return proofs.pages({
     ...period,
     endpoint: ENDPOINTS.get(part.map),
-    prefix: part.prefix || undefined,
+    ...(part.prefix && { prefix: part.prefix }),
     record,
     signal,
   });

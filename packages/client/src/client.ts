@@ -65,6 +65,7 @@ import type {
 } from "./interface.js";
 import { warnOfConnect, warnOfUnknown } from "./known-options.js";
 import { originsOf } from "./origins.js";
+import { keysIn, requireWithin, warnOfEmptyPrefix } from "./prefix.js";
 import type { AppendedEvent, AppendOptions, BatchRecord, EventsOptions, RecordsClient } from "./records-client.js";
 import type { ReportOptions, ReportStream } from "./report/options.js";
 import {
@@ -252,10 +253,13 @@ export class ServiceClient implements RecordsClient {
 
   async *list(options: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
     warnOfUnknown("list", options);
+    warnOfEmptyPrefix("list", options);
     const { prefix, after, order } = options;
     for (let next = after; ; ) {
       const path = withQuery("/records", { prefix, after: next, order });
       const page = await this.#get(path, this.#values(parseRecordsPage), options);
+      const keys = page.records.map(({ key }) => key);
+      requireWithin(prefix, keys);
       yield* page.records;
       if (page.next === null) return;
       next = page.next;
@@ -298,14 +302,13 @@ export class ServiceClient implements RecordsClient {
 
   changes(options: ChangesOptions = {}): AsyncGenerator<RecordsChange, void, undefined> {
     warnOfUnknown("changes", options);
+    warnOfEmptyPrefix("changes", options);
     const { prefix = "" } = options;
     const path = withQuery("/changes", { prefix });
-    return pages(
-      path,
-      options,
-      this.#book(this.#values(parseRecordsHistoryPage), options),
-      ({ transactions }) => transactions,
-    );
+    return pages(path, options, this.#book(this.#values(parseRecordsHistoryPage), options), ({ transactions }) => {
+      requireWithin(prefix, keysIn(transactions));
+      return transactions;
+    });
   }
 
   entries(options: RangeOptions = {}): AsyncGenerator<HistoricalEntry, void, undefined> {

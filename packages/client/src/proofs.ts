@@ -36,21 +36,22 @@ import type { At, Subject, TrustOptions, VerifiedProof } from "./evidence-types.
 import { type Book, pages, type RangeOptions, type RecordChange } from "./history.js";
 import type { Client } from "./interface.js";
 import { ANY, FLAG, OF_A_CALL, OF_TRUST, warnOfUnknown } from "./known-options.js";
+import { isLog, logsBeyond, type PageQuestion, requireAsked } from "./page-subject.js";
 import {
   askPast,
   askProof,
   badAnswer,
   historyPath,
-  isRecords,
   mapPath,
   momentText,
   notRecorded,
-  otherQuestion,
   type Trust,
+  textOf,
   timeOf,
   trustOf,
 } from "./past.js";
 import { endOfPeriod } from "./period-end.js";
+import { otherLogs, warnOfEmptyPrefix } from "./prefix.js";
 import { serviceReference } from "./reference.js";
 
 export type { At, ExportFacts, ProofFacts, ProvenChange, StateFacts, Subject, VerifiedProof };
@@ -72,7 +73,10 @@ export interface ExportOptions extends CallOptions {
   readonly since: Date;
   /** The first time that is not part of the period. */
   readonly until: Date;
-  /** Only records whose keys begin with this text. An endpoint gets it as a parameter. */
+  /**
+   * Only records whose keys begin with this text. That of a log needs its slash. An endpoint gets
+   * it as a parameter, and must pass it on.
+   */
   readonly prefix?: string | undefined;
   /** The path of an application's `changes` endpoint. Default: that of the records. */
   readonly endpoint?: string | undefined;
@@ -175,14 +179,7 @@ export class Proofs {
    */
   async *pages({ since, until, ...options }: ExportOptions): AsyncGenerator<ExportPage, void> {
     warnOfUnknown("pages", options, { since: ANY, until: ANY, prefix: ANY, endpoint: ANY, record: FLAG, ...OF_A_CALL });
-    const sinceMs = timeOf(since);
-    const untilMs = timeOf(until);
-    if (sinceMs >= untilMs) throw malformed('"since" must be before "until"');
-    const query = { since: since.toISOString(), until: until.toISOString() };
-    for await (const each of this.#checked(new ExportCheck(this.#trust), query, options)) {
-      if (each.facts && (each.facts.since !== sinceMs || each.facts.until !== untilMs)) throw otherQuestion("period");
-      yield each;
-    }
+    yield* this.#checked(new ExportCheck(this.#trust), periodOf(since, until), options);
   }
 
   /**
@@ -193,11 +190,7 @@ export class Proofs {
    */
   async *state({ at, ...options }: StateOptions): AsyncGenerator<ExportPage<StateFacts>, void> {
     warnOfUnknown("state", options, { at: ANY, prefix: ANY, endpoint: ANY, ...OF_A_CALL });
-    const atMs = timeOf(at);
-    for await (const each of this.#checked(new StateCheck(this.#trust), { at: at.toISOString() }, options)) {
-      if (each.facts && each.facts.at !== atMs) throw otherQuestion("time");
-      yield each;
-    }
+    yield* this.#checked(new StateCheck(this.#trust), { at: textOf({ time: timeOf(at) }) }, options);
   }
 
   /**
@@ -206,28 +199,34 @@ export class Proofs {
    * under `/node/maps`.
    */
   async *callers(options: Omit<ExportOptions, "since" | "prefix" | "endpoint">): AsyncGenerator<ExportPage, void> {
+    warnOfUnknown("callers", options, { until: ANY, record: FLAG, ...OF_A_CALL });
+    const { until, record } = options;
     const endpoint = mapPath(USERS_MAP, "changes?prefix64", new Uint8Array());
-    for await (const each of this.pages({ ...options, since: new Date(0), endpoint })) {
-      if (each.facts && (each.facts.map !== USERS_MAP || each.facts.prefix.length > 0)) throw otherQuestion("map");
-      yield each;
-    }
+    const asked = { ...callOptionsOf(options), record, endpoint };
+    yield* this.#checked(new ExportCheck(this.#trust), periodOf(new Date(0), until), asked, USERS_MAP);
   }
 
   async *#checked<Facts extends ExportFacts | StateFacts>(
     check: Pick<ExportCheck, "add" | "cursor" | "time"> & { end(): Promise<Facts> },
-    question: Readonly<Record<string, string>>,
-    { prefix, endpoint, record, ...options }: Omit<ExportOptions, "since" | "until">,
+    times: PageQuestion["times"],
+    asked: Omit<ExportOptions, "since" | "until">,
+    wholeMap?: string,
   ): AsyncGenerator<ExportPage<Facts>, void> {
+    const { prefix, endpoint, record, ...options } = asked;
+    const call = callOptionsOf(options);
+    const isUnset = warnOfEmptyPrefix("at" in times ? "a state" : "an export", asked);
     const path = endpointPath(endpoint ?? "/changes");
     for (let cursor: string | undefined; ; ) {
-      const query = { ...question, prefix, cursor };
-      const asking = askProof(this.#client, path, { ...callOptionsOf(options), query }, record, "at" in query);
-      const page = writeJson(await answerOfKind("changes", asking, this.#client, { endpoint }, options));
+      const query = { ...times, prefix, cursor };
+      const asking = askProof(this.#client, path, { ...call, query }, record, "at" in query);
+      const answer = await answerOfKind("changes", asking, this.#client, { endpoint }, options);
+      const page = writeJson(answer);
       const changes = await check.add(page).catch(refuse);
+      const own = new TextDecoder().decode(requireAsked(answer, { times, endpoint, prefix, wholeMap }));
+      for (const log of own !== "" || isUnset ? logsBeyond(own, changes) : [])
+        if (await isLog(this.#client, log, call)) throw otherLogs(own);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);
-        if (endpoint === undefined && !isRecords(facts.map, facts.prefix, prefix ?? "")) throw otherQuestion("prefix");
-        if (prefix && facts.prefix.length === 0) throw malformed(`${endpoint} ignores the parameter "prefix"`);
         if (record === true && facts.statement === undefined) throw notRecorded();
         yield { page, changes, time: check.time, facts };
         return;
@@ -310,6 +309,11 @@ export class Proofs {
     });
     return check({ ...trust, consistency, reference });
   }
+}
+
+function periodOf(since: Date, until: Date): PageQuestion["times"] {
+  if (timeOf(since) >= timeOf(until)) throw malformed('"since" must be before "until"');
+  return { since: since.toISOString(), until: until.toISOString() };
 }
 
 /** Asks for `before`. Nodes of 0.3.0 refuse that on their own routes, which need no mark. */

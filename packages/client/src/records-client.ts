@@ -68,7 +68,7 @@ export interface AppendOptions extends CallOptions {
 export interface EventsOptions extends Omit<CallOptions, "as"> {
   /** Only the events of the caller with this name. */
   readonly caller?: string | undefined;
-  /** Only the events whose keys begin with this text. It ends with a slash. Default: all logs. */
+  /** Only the events whose keys begin so. It ends with a slash. For all logs, leave it out. */
   readonly prefix?: string | undefined;
   readonly from?: Date | undefined;
   /** The first time that is not part of the period. */

@@ -68,10 +68,10 @@ export function serviceReference(named: string | undefined, asking: Asking): Ref
       const given = endpointFor(map);
       const ofAudit = prefix.length === 0 || map === "audit.index" ? AUDIT_ENDPOINTS.get(map) : undefined;
       const shown = contentOf(prefix);
-      const text = (typeof shown === "string" && shown) || undefined;
+      const text = typeof shown === "string" && shown !== "" ? { prefix: shown } : {};
       const ways = [
-        ...(given === undefined ? [] : [{ endpoint: given, prefix: text }]),
-        ...(ofAudit === undefined ? [] : [{ endpoint: ofAudit, prefix: text }]),
+        ...(given === undefined ? [] : [{ endpoint: given, ...text }]),
+        ...(ofAudit === undefined ? [] : [{ endpoint: ofAudit, ...text }]),
         ...(given === undefined ? [{ endpoint: mapPath(map, "changes?prefix64", prefix) }] : []),
       ];
       let refusal = otherQuestion;

@@ -43,12 +43,13 @@ test.each(seeds(4))("each question gets what a filter of all events gives, and s
     const expected = ordered
       .slice(ordered.findIndex(({ key }) => key === after) + 1)
       .filter((event) => isReported(event) && (caller === undefined || event.caller === caller));
-    expect(await all(ledger.events({ prefix, caller, from, to, after, limit, newestFirst }))).toEqual(
+    const log = prefix ? { prefix } : {};
+    expect(await all(ledger.events({ ...log, caller, from, to, after, limit, newestFirst }))).toEqual(
       expected.slice(0, limit),
     );
     if (round % 25 !== 0) continue;
     const proven = [];
-    await all(await ledger.report({ prefix, from, to, onPage: ({ changes }) => proven.push(...changes) }));
+    await all(await ledger.report({ ...log, from, to, onPage: ({ changes }) => proven.push(...changes) }));
     expect(new Map(proven.map(({ key, time }) => [fromUtf8(key), time]))).toEqual(
       new Map(model.filter(isReported).map(({ key, time }) => [key, Date.parse(time)])),
     );

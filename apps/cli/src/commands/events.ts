@@ -6,7 +6,7 @@ import type { Command } from "commander";
 import { usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { since, until } from "../times.js";
-import { wholeNumber } from "../values.js";
+import { prefixIn, wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
@@ -28,13 +28,13 @@ export function addEvents(program: Command, io: Io): void {
     .option("--limit <n>", "stop after this many", wholeNumber(1, Number.MAX_SAFE_INTEGER))
     .option("--json", "print each one as a JSON line");
   addServiceOptions(command).action(async (flags: EventsFlags) => {
-    const { caller, prefix, from, to, newestFirst, limit } = flags;
+    const { caller, from, to, newestFirst, limit } = flags;
     if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
     if (flags.as !== undefined && caller === undefined)
       io.warnLine("sealane: --as only says who asks. For the events of one caller, give --caller.");
     await withService(flags, async (client) => {
       let isEmpty = true;
-      for await (const event of client.events({ caller, prefix, from, to, newestFirst, limit })) {
+      for await (const event of client.events({ caller, from, to, newestFirst, limit, ...prefixIn(flags) })) {
         isEmpty = false;
         if (!(await io.printLine(safeText(flags.json === true ? writeJson(event) : lineOf(event))))) return;
       }

@@ -1,12 +1,14 @@
 /**
  * `sealane follow`: delivers each change of a service to a table of PostgreSQL, or to a webhook.
  */
+
 import { errorCode } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import { type Io, untilStopped } from "../io.js";
 import { Repeats } from "../repeats.js";
 import { sentenceOf } from "../sentence.js";
+import { prefixIn } from "../values.js";
 import { addCommand } from "./command.js";
 import { type DatabaseFlags, databaseOption } from "./database-options.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
@@ -53,7 +55,7 @@ export function addFollow(program: Command, io: Io): void {
 }
 
 async function follow(io: Io, flags: FollowFlags): Promise<void> {
-  const { table, webhook, webhookSecret, cursor, endpoint, prefix, after, once = false } = flags;
+  const { table, webhook, webhookSecret, cursor, endpoint, after, once = false } = flags;
   const hook = webhook !== undefined &&
     webhookSecret !== undefined &&
     cursor !== undefined && { url: webhook, cursor, secret: webhookSecret };
@@ -67,7 +69,7 @@ async function follow(io: Io, flags: FollowFlags): Promise<void> {
     withService({ ...flags, watch: !once }, async (client, { pem }) => {
       const onRetry = (error: unknown) => repeats.warn(`${sentenceOf(explained(error))} The follower tries again.`);
       const patience = once && { watch: false, retryForMs: flags.timeout };
-      const options = { serviceCertificate: pem, endpoint, prefix, after, signal, onRetry, ...patience };
+      const options = { serviceCertificate: pem, endpoint, ...prefixIn(flags), after, signal, onRetry, ...patience };
       if (hook) {
         const secret = (await readText(hook.secret, "the secret of the webhook")).trim().split(/\s+/);
         await followToWebhook(client, { ...options, ...hook, secret });

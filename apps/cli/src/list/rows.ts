@@ -1,4 +1,5 @@
 /** Reads what `sealane list` prints. It holds one page in memory. */
+
 import type { Client } from "@sealane/client";
 import { codecsText, firstCodecOf, typedBytes, typedText } from "@sealane/verify/internal";
 import { decoded, decodedJson } from "@sealane/verify/parts";
@@ -7,6 +8,7 @@ import { withLongEscapes } from "@sealane/wire/internal";
 import { CliError } from "../cli-error.js";
 import { bytesOf, type Content } from "../history/stored-change.js";
 import type { Io } from "../io.js";
+import { prefixIn } from "../values.js";
 
 const PAGE_ENTRIES = "1000";
 /** An error names at most this many maps. */
@@ -30,7 +32,7 @@ interface MapPage {
 
 export async function* recordRows(client: Client, prefix: string | undefined): AsyncGenerator<Row> {
   try {
-    yield* client.list({ prefix });
+    yield* client.list(prefixIn({ prefix }));
   } catch (cause) {
     if (errorCode(cause) !== "not-found") throw cause;
     throw await noRecords(client, "Name one of its maps with --map", cause);

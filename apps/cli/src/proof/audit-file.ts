@@ -1,8 +1,8 @@
 /** Writes pages to one file for an auditor, as they arrive and pass their check. */
 import type { ExportPage } from "@sealane/client/proofs";
-import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
+import { type FileSource, fileParts } from "@sealane/client/report/internal";
 import type { AuditFacts, StateFacts, Valid } from "@sealane/verify";
-import { CALLERS_LINE, type Description, visibleText } from "@sealane/verify/parts";
+import { type Description, visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import type { SubjectFlags } from "../commands/subject.js";
 import { lostInRecovery } from "../evidence/limits.js";
@@ -24,13 +24,8 @@ export interface AuditFileFlags extends SubjectFlags {
   readonly issuer?: string;
 }
 
-export interface Content<Facts> {
-  readonly pem: string;
-  /** Release 0.3.0 reads only version 1, which has neither callers nor a state. */
-  readonly version: 1 | 2;
-  readonly callers?: AsyncIterable<ExportPage> | undefined;
-  readonly pages: AsyncIterable<ExportPage<Facts>>;
-}
+/** For a state, and for a period from the files of a ledger. `report` of a client makes neither. */
+type Content<Facts> = Omit<FileSource<Facts>, "title" | "issuer">;
 
 /** A file that the library makes. It calls `onPage` for each page. */
 type Report<Facts> = (onPage: (page: Omit<ExportPage<Facts>, "page">) => void) => AsyncIterable<string>;
@@ -63,14 +58,17 @@ export async function writeAuditFile<Facts extends AuditFacts | StateFacts>(
     verdict === undefined ? maker.describe(facts, { ...typed, now: Date.now() }) : descriptionOf(verdict, typed);
   warnOfUnusedMap(io, facts);
   if (flags.endpoint === undefined) warnOfOtherKey(io, facts, flags.prefix);
-  else if (flags.prefix && !new TextDecoder().decode(facts.prefix).includes(flags.prefix))
-    io.warnLine("sealane: the endpoint has changed or ignored --prefix. Check the prefix that the file names.");
   const { isWhole, level } = description;
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
   const lines = flags.json === true ? [json] : [...descriptionLines(description), `written to ${out}`];
   await io.printLine(lines.map(visibleText).join("\n"));
   const why = lostInRecovery(facts, acceptedRecoveries) ?? "it cannot show that it is complete";
   if (!isWhole) throw new CliError(`the file is written, but ${why}`);
+  if (callers && facts.prefix.length > 0)
+    throw new CliError(
+      "the file is written without roles, because it has a prefix and --callers would show all users. " +
+        "`sealane proof get --callers` shows one",
+    );
 }
 
 async function save<Facts>(
@@ -88,7 +86,8 @@ async function save<Facts>(
   let verdict: Valid | undefined;
   async function* parts(content: Content<Facts> | Report<Facts>): AsyncGenerator<string> {
     const shown = progress(io);
-    const report = typeof content === "function" ? content : joined(content, { title, issuer });
+    const report: Report<Facts> =
+      typeof content === "function" ? content : (onPage) => fileParts({ ...content, title, issuer }, onPage);
     try {
       yield* report((page) => {
         shown.advance(page.changes.length, page.time);
@@ -110,21 +109,4 @@ async function save<Facts>(
   }
   if (facts === undefined) throw new TypeError("the last page of a file has its facts");
   return { facts, verdict };
-}
-
-/** For a state, and for a period from the files of a ledger. `report` of a client makes neither. */
-function joined<Facts>(
-  { pem, version, callers, pages }: Content<Facts>,
-  texts: Record<"title" | "issuer", string | undefined>,
-): Report<Facts> {
-  return async function* (onPage) {
-    yield auditFileStart(pem, { version, ...texts });
-    if (callers !== undefined) yield auditFilePage(CALLERS_LINE);
-    for await (const { page } of callers ?? []) yield auditFilePage(page);
-    for await (const each of pages) {
-      yield auditFilePage(each.page);
-      onPage(each);
-    }
-    yield auditFileEnd();
-  };
 }

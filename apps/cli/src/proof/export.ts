@@ -1,4 +1,5 @@
 /** Writes the changes of a period to one file for an auditor. */
+
 import { decodeTextStream } from "@sealane/crypto/input";
 import { suiteCrypto } from "@sealane/verify";
 import { describeExport } from "@sealane/verify/parts";
@@ -7,6 +8,7 @@ import { CliError } from "../cli-error.js";
 import { changesEndpointOf, withProofs } from "../commands/subject.js";
 import { nativeSuite, readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
+import { prefixIn } from "../values.js";
 import { type AuditFileFlags, writeAuditFile } from "./audit-file.js";
 import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
@@ -20,9 +22,10 @@ export interface ExportFlags extends AuditFileFlags {
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledger?: LedgerFlags): Promise<void> {
-  const { from: since, to, prefix, title, issuer } = flags;
+  const { from: since, to, title, issuer } = flags;
   const endpoint = changesEndpointOf(flags);
   const { record, callers } = more;
+  const prefix = prefixIn(flags);
   return writeAuditFile(io, flags, more, {
     describe: describeExport,
     json: exportJson,
@@ -30,14 +33,14 @@ export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledg
       if (ledger !== undefined) {
         const pem = await readServicePem(flags.serviceCert);
         const { pagesFromLedger } = await import("./from-ledger.js");
-        return write({ pem, version: 1, pages: pagesFromLedger(io, ledger, { since, until: to, prefix, signal }) });
+        return write({ pem, version: 1, pages: pagesFromLedger(io, ledger, { since, until: to, ...prefix, signal }) });
       }
       return withProofs(flags, async (proofs, client, { pem }) => {
         const until = await proofs.endOfPeriod({ until: to, signal }).catch(explainOldNode);
         if (since >= until) throw new CliError(`--from is in the future. The service's time is ${until.toISOString()}`);
         if (to !== undefined && until < to)
           io.warnLine(`sealane: --to is in the future, so the period ends now, before ${until.toISOString()}.`);
-        const asked = { from: since, to: until, prefix, endpoint, record, callers, title, issuer, signal };
+        const asked = { from: since, to: until, ...prefix, endpoint, record, callers, title, issuer, signal };
         const trust = { serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) };
         await write(async function* (onPage) {
           // The command adds the checkpoint afterwards, so a file is left if witnesses fail.

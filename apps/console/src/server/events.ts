@@ -12,7 +12,15 @@ const EVENTS_PER_PAGE = 50;
 export async function listEvents(client: LinkedClient, { fields, signal }: Question): Promise<views.Page<views.Event>> {
   const { caller, prefix, next: after } = fields;
   // The extra event shows that there is another page.
-  const asked = { ...periodIn(fields), caller, prefix, after, newestFirst: true, limit: EVENTS_PER_PAGE + 1, signal };
+  const asked = {
+    ...periodIn(fields),
+    caller,
+    ...(prefix && { prefix }),
+    after,
+    newestFirst: true,
+    limit: EVENTS_PER_PAGE + 1,
+    signal,
+  };
   const items: views.Event[] = [];
   let last: string | null = null;
   for await (const event of client.events?.(asked) ?? []) {

@@ -69,7 +69,9 @@ export async function auditFile(link: Link, question: Question): Promise<views.E
     for (const { key, value } of changes) seen.bytes += key.length + (value?.length ?? 0);
     if (seen.bytes > FILE_BYTES_MAX) throw tooLarge(endpoint);
   };
-  const content = await textOf(report(link, { ...periodIn(fields), prefix, endpoint, signal, onPage }))
+  const content = await textOf(
+    report(link, { ...periodIn(fields), ...(prefix && { prefix }), endpoint, signal, onPage }),
+  )
     .catch(explainRefusal)
     .catch(explainOldNode);
   if (content === undefined) throw tooLarge(endpoint);
@@ -95,7 +97,7 @@ async function* report(
   const proofs = proofsOf(link);
   const until = await proofs.endOfPeriod({ until: to, signal });
   yield utf8(auditFileStart(pem));
-  for await (const { page, ...read } of proofs.pages({ since, until, prefix, endpoint, signal })) {
+  for await (const { page, ...read } of proofs.pages({ since, until, ...(prefix && { prefix }), endpoint, signal })) {
     onPage?.(read);
     yield utf8(auditFilePage(page));
   }

@@ -6,6 +6,7 @@ import { endpointPath } from "../endpoint-path.js";
 import { ClientError, malformed } from "../errors.js";
 import { neverHad, requireInOrder } from "../history.js";
 import type { Client } from "../interface.js";
+import { keysIn, requireWithin, warnOfEmptyPrefix } from "../prefix.js";
 import { withQuery } from "../requests.js";
 
 /** What one committed transaction has done to the keys that are followed. */
@@ -33,16 +34,15 @@ export class Source {
   readonly path: string;
   readonly #client: Pick<Client, "call" | "status">;
   readonly #options: CallOptions;
+  readonly #prefix: string | undefined;
 
   /** @throws {ClientError} `malformed`. */
   constructor(
     client: Pick<Client, "call" | "status">,
-    {
-      endpoint,
-      prefix,
-      signal,
-    }: Pick<CallOptions, "signal"> & Partial<Record<"endpoint" | "prefix", string | undefined>>,
+    options: Pick<CallOptions, "signal"> & Partial<Record<"endpoint" | "prefix", string | undefined>>,
   ) {
+    const { endpoint, prefix, signal } = options;
+    if (endpoint === undefined) warnOfEmptyPrefix("a follower", options);
     // Only the application knows whether its endpoint reads such a parameter.
     if (endpoint !== undefined && prefix !== undefined)
       throw malformed('"prefix" is for records. Write the parameters of an endpoint into its path');
@@ -50,6 +50,7 @@ export class Source {
       endpoint === undefined ? withQuery("/changes", { prefix: prefix || undefined }) : endpointPath(endpoint);
     this.#client = client;
     this.#options = { signal };
+    this.#prefix = prefix;
   }
 
   /** @param to - A committed seqno. */
@@ -61,6 +62,7 @@ export class Source {
     }
     const { transactions, next } = page;
     requireInOrder(page, transactions, { from, to, newestFirst: false });
+    requireWithin(this.#prefix, keysIn(transactions));
     return { transactions, next: next ?? to + 1 };
   }
 

@@ -25,7 +25,7 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   readonly from?: Date | undefined;
   /** The first time that is not part of the period. If it is missing or to come, that is now. */
   readonly to?: Date | undefined;
-  /** Only the keys that begin with this text. That of a log needs its slash. */
+  /** Only the keys that begin so. The prefix of a log needs its slash. For all, leave it out. */
   readonly prefix?: string | undefined;
   /** Nothing signs the title and the issuer. Each has at most 200 characters. */
   readonly title?: string | undefined;
@@ -35,7 +35,10 @@ export interface ReportOptions extends CallOptions, TrustOptions {
    * next time stamp. Default: only with a policy of witnesses, or with `checkpoints` of `open`.
    */
   readonly record?: boolean | undefined;
-  /** Adds the roles and credentials of the service's users. A file always names its callers. */
+  /**
+   * Adds the roles and credentials of all users of the service, unless the file has a prefix. A
+   * file always names its callers.
+   */
   readonly callers?: boolean | undefined;
   /** The path of an application's `changes` endpoint. Default: that of the records. */
   readonly endpoint?: string | undefined;

@@ -1,11 +1,10 @@
 /** Makes the auditor's file of a period. A program loads this with its first report. */
 
-import { auditFileEnd, auditFilePage, auditFileStart, describeExport } from "@sealane/receipt/audit";
+import { describeExport } from "@sealane/receipt/audit";
 import { RECORDS_MAP } from "@sealane/verify/internal";
-import { CALLERS_LINE, type ProvenChange, quoted } from "@sealane/verify/parts";
-import { fieldsOf } from "@sealane/wire";
-import { type CallOptions, callOptionsOf } from "../call-options.js";
-import { ClientError, malformed } from "../errors.js";
+import { quoted } from "@sealane/verify/parts";
+import { callOptionsOf } from "../call-options.js";
+import { malformed } from "../errors.js";
 import { requirePeriod, textsIn } from "../events.js";
 import type { Client } from "../interface.js";
 import { ANY, FLAG, type Known, OF_A_CALL, OF_TRUST, refuseUnknown } from "../known-options.js";
@@ -14,11 +13,12 @@ import { trustOf } from "../past.js";
 import { endOfPeriod } from "../period-end.js";
 import { Proofs } from "../proofs.js";
 import { type Anchoring, anchored, publishedLog } from "./anchors.js";
+import { fileParts } from "./file-parts.js";
 import type { ReportOptions, ReportStream } from "./options.js";
 
 const TEXT_CHARS_MAX = 200;
-/** The first billion events of a log have keys of this form. */
-const EVENT_KEY = /^(.*\/)0\d{9}$/;
+const NO_CALLERS =
+  'a report with a prefix has no roles, because "callers" would show all users. `proof` with "callers" shows one';
 const OPTIONS: Known<ReportOptions> = {
   ...{ from: ANY, to: ANY, prefix: ANY, title: ANY, issuer: ANY, record: FLAG, callers: FLAG },
   ...{ endpoint: ANY, checkpoints: ANY, onPage: ANY, ...OF_TRUST, ...OF_A_CALL },
@@ -49,50 +49,17 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
   const until = await endOfPeriod(client, trust, { ...call, until: to }, realClock);
   if (since >= until) throw malformed(`"from" is in the future. The ledger's time is ${until.toISOString()}`);
 
-  async function* parts(): AsyncGenerator<string, void> {
-    // The start waits for the first page, so that a refusal comes before a web server says 200.
-    let start = auditFileStart(trust.serviceCertificate, { version: callers ? 2 : 1, title, issuer });
-    if (callers) {
-      start += auditFilePage(CALLERS_LINE);
-      for await (const { page } of proofs.callers({ ...call, until, record })) {
-        yield start + auditFilePage(page);
-        start = "";
-      }
-    }
-    for await (const { page, ...read } of proofs.pages({ ...call, since, until, prefix, endpoint, record })) {
-      await refuseOtherLogs(client, prefix, read.changes, call);
-      onPage(read);
-      yield start + auditFilePage(page);
-      start = "";
-    }
-    yield auditFileEnd();
-  }
-  const plain = encoded(parts());
+  const source = {
+    ...{ pem: trust.serviceCertificate, title, issuer },
+    callers: callers ? proofs.callers({ ...call, until, record }) : undefined,
+    pages: proofs.pages({ ...call, since, until, endpoint, record, ...("prefix" in options && { prefix }) }),
+  };
+  const parts = fileParts({ ...source, version: 1 }, (read) => {
+    if (callers && read.facts !== undefined && read.facts.prefix.length > 0) process.emitWarning(NO_CALLERS, "Sealane");
+    onPage(read);
+  });
+  const plain = encoded(parts);
   return streamOf(anchoring === undefined ? plain : anchored(plain, anchoring, trust, signal));
-}
-
-/** A report goes to outsiders. The prefix `shop-1` would show them the events of `shop-10/`. */
-async function refuseOtherLogs(
-  client: Client,
-  prefix: string | undefined,
-  changes: readonly ProvenChange[],
-  call: CallOptions,
-): Promise<void> {
-  if (!prefix || prefix.endsWith("/")) return;
-  const decoder = new TextDecoder(); // The keys of an application need not be text.
-  for (const log of new Set(changes.flatMap(({ key }) => EVENT_KEY.exec(decoder.decode(key))?.[1] ?? []))) {
-    if (!log.startsWith(prefix)) continue;
-    // An ordinary record can have such a key too.
-    const page = await client
-      .call("GET /events", { ...call, query: { prefix: log, limit: "1" } })
-      .catch((error: unknown) => {
-        // After such a refusal there is no log of that name.
-        if (!(error instanceof ClientError && error.status !== undefined && error.status < 500)) throw error;
-      });
-    const { key } = fieldsOf(fieldsOf(fieldsOf(page).events)[0]);
-    if (typeof key === "string" && key.startsWith(log))
-      throw malformed(`this prefix would show every log whose name begins so. For one log, give "${prefix}/"`);
-  }
 }
 
 function warnOfLimits({ facts }: Parameters<NonNullable<ReportOptions["onPage"]>>[0]): void {

@@ -5,7 +5,7 @@
 
 import type { CryptoSuite } from "@sealane/crypto";
 import type { KeyCodec } from "@sealane/verify";
-import { withCodec } from "@sealane/verify/internal";
+import { RECORDS_MAP, withCodec } from "@sealane/verify/internal";
 import { isOtherSigner, type Moment, membersIn, suiteCrypto, verifyReceipt } from "@sealane/verify/parts";
 import { equalBytes, formatTxId, type TxId, utf8 } from "@sealane/wire";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
@@ -24,10 +24,13 @@ import { type ExportQuestion, makeExportPage } from "./make-export.js";
 import { makeKeyProof } from "./make-proof.js";
 import { encodeTyped, needOfKey, needOfPrefix, withLaterCodec } from "./named-codecs.js";
 import type { KeylessProver, Making } from "./page-maker.js";
+import { hasPrefix } from "./page-room.js";
 
 /** A page reads in order, and looks at one signature for each level of the tree. */
 const WINDOWS_MAX = 8;
 const WINDOW_BYTES = 1_048_576;
+/** Each key is the prefix of a log, a zero byte and a number (docs/spec/node.md §5.12). */
+const EVENTS_TABLE = "sealane.events";
 
 export interface LedgerProverOptions {
   readonly suite: CryptoSuite;
@@ -47,6 +50,8 @@ export interface FromLedger<T> {
   /** How many later transactions are signed, but not known to be committed. */
   readonly undecided: number;
   readonly hasMap: boolean;
+  /** Set if a period has events of a log with a name, and that name begins with the prefix. */
+  readonly hasNamedLog?: true;
 }
 
 /** What a walk knows after some entry. */
@@ -64,11 +69,13 @@ interface Survey {
   /** The codecs of the map's keys in the time of the question, and at the end of the ledger. */
   codecs: readonly KeyCodec[];
   lastCodecs: readonly KeyCodec[];
+  hasNamedLog?: true;
 }
 
 interface Question {
   readonly map: string;
   readonly key?: Uint8Array;
+  readonly prefix?: Uint8Array;
   readonly since?: number;
   readonly at?: Moment | undefined;
 }
@@ -115,7 +122,8 @@ export async function provePeriod(
 ): Promise<FromLedger<AsyncGenerator<string, void>>> {
   const { map, since, until } = period;
   const at = until === undefined ? undefined : { time: until - 1 };
-  const { survey, prover, reader, ...found } = await surveyOf(source, { map, since, at }, options);
+  const given = typeof period.prefix === "string" ? utf8(period.prefix) : period.prefix;
+  const { survey, prover, reader, ...found } = await surveyOf(source, { map, prefix: given, since, at }, options);
   const { lastChange, firstStamp, recoveries } = survey;
   const prefix = bytesOf(period.prefix, survey, "prefix");
   const { keyCodecs } = needOfPrefix(map, prefix, codecsFor(prefix, survey, "prefix"));
@@ -137,7 +145,7 @@ export async function provePeriod(
       if (cursor === undefined) return;
     }
   }
-  return { ...found, made: pages() };
+  return { ...found, ...(survey.hasNamedLog && { hasNamedLog: true }), made: pages() };
 }
 
 /** Before its first write, a map lacks every key under any codec. */
@@ -215,7 +223,7 @@ async function surveyOf(source: LedgerSource, question: Question, options: Ledge
   };
 }
 
-function note(survey: Survey, entry: DecodedEntry, { map, key, since, at }: Question): void {
+function note(survey: Survey, entry: DecodedEntry, { map, key, prefix, since, at }: Question): void {
   const { view, seqno, writeSet } = entry;
   const time = timeOf(writeSet);
   if (time !== undefined) {
@@ -231,6 +239,9 @@ function note(survey: Survey, entry: DecodedEntry, { map, key, since, at }: Ques
   const changes = writeSet.find(({ name }) => name === map);
   if (changes === undefined) return;
   survey.lastChange = seqno;
+  const isOfNamedLog = ([id]: readonly [Uint8Array, Uint8Array]) => prefix && id[0] !== 0 && hasPrefix(id, prefix);
+  if (map === RECORDS_MAP && isInPeriod && !isLater && writesOf(writeSet, EVENTS_TABLE)?.some(isOfNamedLog))
+    survey.hasNamedLog = true;
   if (key === undefined || survey.next > 0) return;
   const isKey = (other: Uint8Array): boolean => equalBytes(other, key);
   if (!changes.writes.some(([written]) => isKey(written)) && !changes.removes.some(isKey)) return;

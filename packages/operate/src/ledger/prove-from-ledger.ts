@@ -106,6 +106,11 @@ export async function* exportFromLedger(options: LedgerExportOptions): AsyncGene
   const question = { map, prefix: textOrBytes(prefix, "prefix"), since, until };
   const { source, checks, trust } = await open(options);
   const found = await provePeriod(source, question, checks);
+  // The prefix `shop-1` would show the events of `shop-10/`, and an unset variable all logs.
+  if (found.hasNamedLog && "prefix" in options && typeof prefix === "string" && !prefix.endsWith("/")) {
+    const advice = prefix === "" ? 'Give that of one log, or leave "prefix" out' : `For one log, give "${prefix}/"`;
+    throw new OperateError("bad-option", `this prefix would show every log whose name begins so. ${advice}`);
+  }
   const end = endOf(found, map);
   if (since > found.time)
     throw new OperateError("bad-option", `the period begins after the ledger's end, ${end.time.toISOString()}`);

@@ -1,0 +1,45 @@
+/**
+ * Keeps the data of one prefix apart from that of all others. A prefix often stands for a customer,
+ * who gets the answer as it is. So no error here names a key or a prefix that was not asked for.
+ */
+import { malformed } from "./errors.js";
+import { warnOnce } from "./known-options.js";
+
+type Prefixed = { readonly prefix?: string | undefined };
+
+/**
+ * An unset variable gives `prefix: undefined` or `prefix: ""`. A program may also mean all keys
+ * with that, so this only warns.
+ * @returns whether the options have such a prefix.
+ */
+export function warnOfEmptyPrefix(call: string, options: Prefixed): boolean {
+  const isEmpty = typeof options === "object" && "prefix" in options && !options.prefix;
+  if (isEmpty) warnOnce(`${call} has got an empty "prefix", which stands for all keys. If you mean that, leave it out`);
+  return isEmpty;
+}
+
+/** @param prefix - It is empty or lacks its slash, and a log has a longer name that begins so. */
+export function otherLogs(prefix: string): Error {
+  return malformed(
+    prefix === ""
+      ? 'the prefix is empty, so this would show every log. Give that of one log, or leave "prefix" out for all'
+      : `this prefix would show every log whose name begins so. For one log, give "${prefix}/"`,
+  );
+}
+
+/**
+ * An application can have an endpoint of its own at the path of the records, which ignores the
+ * prefix. Call this for each page, before the caller gets any of it.
+ * @throws {ClientError} `malformed`.
+ */
+export function requireWithin(prefix: string | undefined, keys: readonly unknown[]): void {
+  if (!prefix || keys.every((key) => typeof key === "string" && key.startsWith(prefix))) return;
+  throw malformed('the application\'s endpoint ignores or changes the parameter "prefix". Let it pass that on');
+}
+
+/** The keys that the transactions of a page of changes write or remove. */
+export function keysIn(
+  transactions: readonly { writes: readonly (readonly unknown[])[]; removes: readonly unknown[] }[],
+): unknown[] {
+  return transactions.flatMap(({ writes, removes }) => [...writes.map(([key]) => key), ...removes]);
+}

@@ -1,0 +1,39 @@
+/** Joins checked pages into the text of an auditor's file (docs/spec/proofs.md §7). */
+import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
+import { CALLERS_LINE, membersIn } from "@sealane/verify/parts";
+import type { ExportPage } from "../proofs.js";
+
+export interface FileSource<Facts> {
+  readonly pem: string;
+  /** Release 0.3.0 reads only version 1, which has no state. A file with callers gets 2 anyway. */
+  readonly version: 1 | 2;
+  readonly title?: string | undefined;
+  readonly issuer?: string | undefined;
+  /** The records of all users. A file with a prefix is for one customer, so it never gets them. */
+  readonly callers?: AsyncIterable<ExportPage> | undefined;
+  readonly pages: AsyncIterable<ExportPage<Facts>>;
+}
+
+/** The start waits for the first page, so that a refusal comes before a web server says 200. */
+export async function* fileParts<Facts>(
+  { pem, version, title, issuer, callers, pages }: FileSource<Facts>,
+  onPage: (page: Omit<ExportPage<Facts>, "page">) => void,
+): AsyncGenerator<string, void> {
+  let start: string | undefined;
+  for await (const { page, ...read } of pages) {
+    if (start === undefined) {
+      // The page has the prefix that counts, because an endpoint may choose one itself.
+      const users = callers !== undefined && membersIn(page).prefix === "" ? callers : undefined;
+      start = auditFileStart(pem, { version: users === undefined ? version : 2, title, issuer });
+      if (users !== undefined) start += auditFilePage(CALLERS_LINE);
+      for await (const each of users ?? []) {
+        yield start + auditFilePage(each.page);
+        start = "";
+      }
+    }
+    onPage(read);
+    yield start + auditFilePage(page);
+    start = "";
+  }
+  yield auditFileEnd();
+}
