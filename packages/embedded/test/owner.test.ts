@@ -1,5 +1,6 @@
 /** A process must not leave files that the owner of a folder cannot write. */
-import * as fs from "node:fs/promises";
+import fs from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { noteBackup } from "@sealane/node";
 import { openPublisher } from "@sealane/operate";
@@ -9,31 +10,26 @@ import { newFolder } from "./support.js";
 
 const OWNER = 4242;
 
-/** Only root could give a file away. So `lstat` shows the key with another owner. */
-const key = vi.hoisted(() => ({ shown: undefined, names: /node\.private\.json$/ }));
-vi.mock("node:fs/promises", async (original) => {
-  const real = await original();
-  const lstat = async (path, ...rest) =>
-    Object.assign(await real.lstat(path, ...rest), key.names.test(path) && key.shown);
-  return { ...real, lstat, lchown: vi.fn(async () => {}) };
-});
-
-async function folderOf(shown) {
+/** Only root could give a file away. So `lstat` shows the files with `names` as `shown` says. */
+async function foreignFolder() {
   const folder = await newFolder();
   await (await open(folder)).close();
-  key.shown = { gid: OWNER, ...shown };
-  // Windows has no such function.
-  const { geteuid } = process;
+  const files = { names: /node\.private\.json$/, shown: { uid: OWNER, gid: OWNER, mode: 0o100600 } };
+  const [{ lstat, lchown }, { geteuid }] = [fs, process];
+  fs.lstat = async (path, ...rest) => Object.assign(await lstat(path, ...rest), files.names.test(path) && files.shown);
+  fs.lchown = vi.fn(async () => {});
   process.geteuid = () => OWNER + 1;
+  syncBuiltinESMExports();
   onTestFinished(() => {
-    key.shown = undefined;
+    Object.assign(fs, { lstat, lchown });
     process.geteuid = geteuid;
+    syncBuiltinESMExports();
   });
-  return folder;
+  return { folder, files };
 }
 
 test("nobody takes the folder of another user, and a backup gives its note to that user", async () => {
-  const folder = await folderOf({ uid: OWNER, mode: 0o100600 });
+  const { folder } = await foreignFolder();
   const before = await fs.readdir(folder, { recursive: true });
   const refusal = /belongs to the user 4242.*sudo -u/;
   await expect(open(folder)).rejects.toThrow(refusal);
@@ -49,15 +45,11 @@ test("nobody takes the folder of another user, and a backup gives its note to th
 });
 
 test("a folder that root owns, that is shared, or that shows one owner for all files stays open", async () => {
-  const folder = await folderOf({ uid: 0, mode: 0o100600 });
-  await (await open(folder)).close();
-  key.shown = { uid: OWNER, mode: 0o100660 };
-  await (await open(folder)).close();
-
-  key.shown = { uid: OWNER, mode: 0o100600 };
-  const { names } = key;
-  key.names = /./;
-  onTestFinished(() => void (key.names = names));
-  await (await open(folder)).close();
+  const { folder, files } = await foreignFolder();
+  const { shown } = files;
+  for (const other of [{ shown: { uid: 0 } }, { shown: { ...shown, mode: 0o100660 } }, { shown, names: /./ }]) {
+    Object.assign(files, other);
+    await (await open(folder)).close();
+  }
   expect((await fs.readdir(folder)).filter((name) => name.startsWith("part-"))).toEqual([]);
 });

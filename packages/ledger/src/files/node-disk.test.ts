@@ -63,8 +63,10 @@ test("a file system that syncs no directory causes one warning, and its files ar
   const synced = await watchSyncs(join(folder, "new"), "EINVAL");
   const warning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warning.mockRestore());
-  await nodeDisk.makeDirectory(join(folder, "new"));
-  await writeAtomically(join(folder, "new", "state.json"), "{}");
+  // The module remembers such a file system, so this test takes a copy of its own.
+  const { nodeDisk: disk } = await import("./node-disk.js?copy");
+  await disk.makeDirectory(join(folder, "new"));
+  await writeAtomically(join(folder, "new", "state.json"), "{}", { disk });
   expect(warning.mock.calls).toEqual([[expect.stringContaining("cannot sync a directory"), "Sealane"]]);
   expect(synced).toEqual(["state.json"]);
 });
