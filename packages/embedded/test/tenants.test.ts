@@ -106,6 +106,7 @@ test("an export from the files of a ledger shows no other log either", async () 
   for (const prefix of ["shop-1/", "shop-10/"]) await ledger.append(1, { prefix });
   await ledger.put("note-1/0000000001", "no event");
   await ledger.close();
+  warnings();
   const { serviceCertificate } = ledger;
   const { ledgerSecrets } = JSON.parse(await readFile(join(folder, "node.private.json"), "utf8"));
   const secrets = new LedgerSecrets(ledgerSecrets.map(({ from, key }) => ({ from, key: fromBase64(key) })));

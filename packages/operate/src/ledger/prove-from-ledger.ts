@@ -104,6 +104,11 @@ export async function* exportFromLedger(options: LedgerExportOptions): AsyncGene
   const until = options.until === undefined ? undefined : timeOf(options.until, "until");
   if (until !== undefined && since >= until) throw new OperateError("bad-option", '"since" must be before "until"');
   const question = { map, prefix: textOrBytes(prefix, "prefix"), since, until };
+  if ("prefix" in options && prefix.length === 0)
+    process.emitWarning(
+      'an export has got an empty "prefix", which stands for all keys. If you mean that, leave it out',
+      "Sealane",
+    );
   const { source, checks, trust } = await open(options);
   const found = await provePeriod(source, question, checks);
   // The prefix `shop-1` would show the events of `shop-10/`, and an unset variable all logs.
