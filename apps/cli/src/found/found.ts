@@ -1,11 +1,12 @@
 /** Makes the folder of `sealane found`. It gets its name only when it is whole. */
 import { generateKeyPairSync } from "node:crypto";
-import { lstat, mkdir, mkdtemp, rename, rm, rmdir } from "node:fs/promises";
+import { lstat, mkdir, mkdtemp, rm, rmdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { serviceIdOf } from "@sealane/console/wording";
 import { pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { syncNewName } from "@sealane/ledger/files/internal";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
@@ -157,8 +158,9 @@ async function publish(part: string, target: string, folder: string): Promise<vo
     throw errorCode(cause) === "EEXIST" ? taken(folder) : cause;
   });
   await rmdir(target); // Windows renames nothing onto a directory.
-  await rename(part, target);
+  await nodeDisk.rename(part, target);
   await nodeDisk.syncDirectory(dirname(target));
+  await syncNewName(join(target, "service.pem")); // Windows can sync only a file.
 }
 
 function taken(folder: string): CliError {
