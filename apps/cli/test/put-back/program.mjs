@@ -8,6 +8,6 @@ const ledger = await open(folder, { cacheBytes: 65_536 });
 const ids = [];
 for (let index = 0; index < count; index++)
   ids.push((await ledger.put(`note-${index % 40}`, randomBytes(bytes / 2).toString("hex"))).txId);
-console.log(JSON.stringify(ids));
+process.stdout.write(JSON.stringify(ids));
 await once(process.stdin.resume(), "end");
 await ledger.close();

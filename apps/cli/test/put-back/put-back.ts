@@ -40,8 +40,7 @@ export async function runSteps(Subject, steps, valueBytes = 20_000) {
     expect(code, stderr).toBe(0);
   };
   const subject = new Subject(path("live"), env, run);
-  const [ids, copies] = [[], []];
-  let backup;
+  const [ids, copies, backups] = [[], [], []];
   for (const [index, step] of steps.entries()) {
     if (step === "stop" || step === "kill") ids.push(...(await subject.write(step, valueBytes)));
     else if (step === "copy") {
@@ -51,8 +50,8 @@ export async function runSteps(Subject, steps, valueBytes = 20_000) {
       await rm(path("live"), { recursive: true });
       const copy = steps[index - 2] === "copy" ? copies.at(-1) : copies[index % copies.length];
       await cp(copy, path("live"), { recursive: true });
-    } else if (step === "back up") backup = await subject.backUp(path(`backup-${index}`));
-    else await subject.restore(backup);
+    } else if (step === "back up") backups.push(await subject.backUp(path(`backup-${index}`)));
+    else await subject.restore(backups.at(-1));
   }
 
   const texts = new Map();
