@@ -42,6 +42,7 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Nodes come back by themselves": "The operations wait for it, so they fail without it.",
   "Damage is found": "No operation damages a file. The tests of the ledger change every byte.",
   "Private maps are encrypted once": "It is about bytes, which no operation changes.",
+  "Old copies reveal nothing": "No operation puts a copy back. The command's test `put-back` draws lives that do.",
   "A start destroys nothing": "It needs damaged directories, which the tests of the node make.",
   "Secrets stay in private files": "The output of every test is searched for keys.",
 };
