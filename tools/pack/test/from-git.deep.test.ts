@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readManifest } from "../src/layout.js";
 import { makeRepository, ROOT, sh } from "./machine.js";
-import { followReadme, followTutorial, newUser } from "./new-user.js";
+import { followFirstBlock, followTutorial, newUser } from "./new-user.js";
 
 const { version } = readManifest(ROOT);
 const dir = await mkdtemp(join(tmpdir(), "sealane-from-git-"));
@@ -16,9 +16,9 @@ const compiled = { TURBO_CACHE_DIR: join(dir, "compiled") };
 beforeAll(() => makeRepository(join(dir, "repository")));
 afterAll(() => rm(dir, { recursive: true, force: true }));
 
-test("the README's first commands work, and so does the tutorial when each block is pasted whole", async () => {
+test("the manual's first block works, and so does the tutorial when each block is pasted whole", async () => {
   const user = await newUser(join(dir, "readme"), compiled);
-  await followReadme(user, gitUrl);
+  await followFirstBlock(user, gitUrl);
   await mkdir(join(dir, "tutorial"));
   await followTutorial({ ...user, cwd: join(dir, "tutorial") });
 });

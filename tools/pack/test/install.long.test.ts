@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
 import { makeRepository, npmInstall, ROOT, type Shell, sh, start } from "./machine.js";
-import { ANY_PORT, followReadme, newUser, submit } from "./new-user.js";
+import { ANY_PORT, followFirstBlock, newUser, submit } from "./new-user.js";
 import { TOOLS, testUsersTools } from "./users-tools.js";
 
 /** Downloads can take long, and so does everything on a busy machine. */
@@ -44,10 +44,10 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
     let user: Shell;
     let project: Shell;
 
-    test("the README's first commands work", async () => {
+    test("the manual's first block of commands works", async () => {
       user = await newUser(join(dir, "file"));
       project = { ...user, cwd: join(user.cwd, "my-app") };
-      await followReadme(user, packed);
+      await followFirstBlock(user, packed);
     });
 
     test("a new project has one copy of Sealane, and passes its own checks", async () => {
@@ -65,9 +65,8 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       expect(await sh("sealane get 0000000001 --data-dir ledger", project)).toBe(
         '{"action":"invoice.approved","total":900}\n',
       );
-      expect(await sh("sealane verify report.html --service-cert ledger/service.pem", project)).toContain(
-        "complete: 1 change",
-      );
+      const verifying = "sealane verify report.html --service-cert ledger/service.pem --level recorded";
+      expect(await sh(verifying, project)).toContain("complete: 1 change");
     });
 
     test("the command finds the application of audit logs", async () => {

@@ -9,7 +9,7 @@ import { freePorts } from "../../../packages/node/src/testing.js";
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
 import { makeRepository, ROOT, type Shell, sh, start } from "./machine.js";
-import { ANY_PORT, followReadme, newUser, submit } from "./new-user.js";
+import { ANY_PORT, followFirstBlock, newUser, submit } from "./new-user.js";
 import { runVerifier } from "./verifier-alone.js";
 
 const { version } = readManifest(ROOT);
@@ -26,7 +26,7 @@ test("the package installs, and makes a project", async () => {
   await sh("npm pack", source);
   user = await newUser(join(dir, "file"));
   project = { ...user, cwd: join(user.cwd, "my-app") };
-  await followReadme(user, join(source.cwd, `sealane-${version}.tgz`));
+  await followFirstBlock(user, join(source.cwd, `sealane-${version}.tgz`));
 });
 
 test("S3 is missing, and the message says how to add it", async () => {

@@ -19,8 +19,8 @@ async function paste(blocks: readonly string[], user: Shell): Promise<string> {
   return (await start(`bash -e ${script}`, user)(/^.*all is pasted/s))[0];
 }
 
-export async function followReadme(user: Shell, from: string): Promise<void> {
-  const [, block = ""] = /```sh\n(.*?)```/s.exec(await readFile(join(ROOT, "README.md"), "utf8")) ?? [];
+export async function followFirstBlock(user: Shell, from: string): Promise<void> {
+  const [, block = ""] = /```sh\n(.*?)```/s.exec(await readFile(join(ROOT, "docs/start.md"), "utf8")) ?? [];
   expect(await paste([block.replace("git+URL", from), "wait"], user)).toMatch(
     /Value: .*"Vega".*\nMap: invoices\nCaller: ada\n/,
   );

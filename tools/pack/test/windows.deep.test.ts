@@ -113,13 +113,13 @@ test("a node beside a virus scanner is killed, continues and is restored", async
 
 test("`sealane init` leads to a proof on three nodes", async () => {
   const project = join(windows.project, "my-app");
-  const readme = await readFile(join(ROOT, "README.md"), "utf8");
+  const page = await readFile(join(ROOT, "docs/start.md"), "utf8");
   await windows.run("sealane init my-app");
   // Wine 8 cannot load the native part of Vite, so Linux compiles the application.
   await sh("npm install --omit-lockfile-registry-resolved=false && npm run build && rm -r node_modules", {
     cwd: project,
   });
-  const founded = await windows.run(`npm install\n${/^sealane found .*/m.exec(readme)}`, project);
+  const founded = await windows.run(`npm install\n${/^sealane found .*/m.exec(page)}`, project);
   const starts = commandsIn(founded, /^sealane start/);
   expect(starts).toHaveLength(3);
   const nodes = await Promise.all(starts.map((line) => windows.start(line, project)));
