@@ -1,11 +1,12 @@
 /** Installs an audit log in a PostgreSQL database, and opens it (docs/audit-log.md). */
 import { type Client, connect } from "@sealane/client";
-import { errorCode, safeText } from "@sealane/wire";
+import { safeText } from "@sealane/wire";
 import { Audit, openLog, TIMEOUT_MS_DEFAULT, warnProcess } from "./audit.js";
 import { literal, type Query, queryAlone, queryWithin } from "./database.js";
 import { AuditError, copyError, misuse } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import { explainRefusal, headOf } from "./log.js";
+import { migrate, versionOf } from "./migrated.js";
 import {
   type AuditOptions,
   type AuditSettings,
@@ -17,15 +18,13 @@ import {
 } from "./options.js";
 import { isDryRun } from "./removal.js";
 import { declareRestore } from "./restore.js";
-import { INSTALL, VERSION_FOUND } from "./sql/install.js";
+import { INSTALL } from "./sql/install.js";
 import { SCHEMA_VERSION } from "./sql/tables.js";
 import { TRIES } from "./sql/watching.js";
 import { tablesOf, withKinds } from "./status.js";
 import { oidOf, tableSql } from "./table-names.js";
 import { mend } from "./upkeep.js";
 
-/** With an older snapshot, the loser of two installations gets one of these. */
-const RACE_CODES = ["40001", "40P01", "23505", "42P06", "42P07", "42723"];
 /** A log of release 0.4.0 can record and relay until its owner migrates it. */
 const VERSION_MIN = 2;
 /** Whether this role has installed the log, or is a superuser. */
@@ -113,33 +112,26 @@ async function begin(
   options: CommonOptions,
 ): Promise<string> {
   const { name: given, install = true, restored } = options;
-  const look = async () => {
-    const [row] = await plainQuery<{ own: string; found: string }>(
-      `select current_database() as own, ${VERSION_FOUND} as found`,
-    );
-    return { own: row?.own ?? "", version: Number(/\d+/.exec(row?.found ?? "")) };
-  };
   const standing = async () => (await query<{ name: string | null; is_copy: boolean }>("select * from standing()"))[0];
-  const { own, version } = await look();
+  const version = await versionOf(plainQuery);
   if (version > SCHEMA_VERSION) throw new AuditError("other-release", "a newer Sealane has made this audit log");
-  const migrate = () =>
-    plainQuery(INSTALL).catch((error: unknown) => {
-      if (!RACE_CODES.includes(errorCode(error) ?? "")) throw error;
-      return plainQuery(INSTALL);
-    });
   let found = version >= VERSION_MIN ? await standing() : undefined;
   if (typeof found?.name !== "string") {
     if (!install)
       throw new AuditError("no-log", "this database has no audit log of this release. Run `sealane audit attach`");
-    const name = given ?? own;
+    const name = given ?? (await plainQuery<{ own: string }>("select current_database() as own"))[0]?.own ?? "";
     if (!LOG_NAME.test(name)) throw misuse(new TypeError(NAME_RULE));
     // A wrong address, key or name shows before the database is changed. Later, a program must be
     // able to start while the ledger is down.
     const { count } = version === 1 ? { count: 0 } : await headOf({ name, ledger }, new AbortController().signal);
     // Another program may have begun this very log meanwhile.
-    if (count > 0 && restored === undefined && !((await look()).version >= VERSION_MIN && (await standing())?.name))
+    if (
+      count > 0 &&
+      restored === undefined &&
+      !((await versionOf(plainQuery)) >= VERSION_MIN && (await standing())?.name)
+    )
       throw takenError(name);
-    await migrate();
+    await migrate(plainQuery);
     await query("select begin_log($1)", name);
     found = await standing();
   }
@@ -150,7 +142,8 @@ async function begin(
       `this database has the log "${safeText(name)}". Leave "name" out, or give that one`,
     );
   if (found?.is_copy && restored === undefined) throw copyError(name);
-  if (install && version >= VERSION_MIN && version < SCHEMA_VERSION && (await isOwner(query))) await migrate();
+  if (install && version >= VERSION_MIN && version < SCHEMA_VERSION && (await isOwner(query)))
+    await migrate(plainQuery);
   return name;
 }
 

@@ -16,12 +16,13 @@ import { indexBacklog } from "./indexer.js";
 import { KEEPABLE } from "./left.js";
 import { ROW_BYTES_MAX } from "./limits.js";
 import { explainRefusal, type Log, type Note, type OpenLog } from "./log.js";
-import { isMigrated } from "./migrated.js";
+import { isMigrated, migrate, versionOf } from "./migrated.js";
 import type { AuditOptions, EmbeddedAuditOptions } from "./options.js";
 import { flush, repeat } from "./relay.js";
 import { type DryRun, isDryRun } from "./removal.js";
 import type { Restored } from "./restore.js";
 import { vacuum } from "./room.js";
+import { SCHEMA_VERSION } from "./sql/tables.js";
 import { type Status, statusOf } from "./status.js";
 import { findTable, type Key, type Subject } from "./subject.js";
 import { requireDecided } from "./undone.js";
@@ -206,9 +207,10 @@ export class Audit {
   async expire(options: ExpireOptions): Promise<Expiry> {
     const { before } = options;
     if (!isDate(before) || Number.isNaN(before.getTime())) throw misuse(new TypeError('"before" must be a Date'));
-    isDryRun(options);
+    const dryRun = isDryRun(options);
     return this.#deciding(async () => {
       await requireDecided(this.#log);
+      if (!dryRun) await this.#updateFunctions();
       return expire(this.#log, await this.#now(true), options);
     });
   }
@@ -224,6 +226,7 @@ export class Audit {
       throw misuse(new TypeError("a hold covers a person with its kind, or a table"));
     const subject = table === undefined ? undefined : await this.#find(table);
     await this.#deciding(async () => {
+      await this.#updateFunctions();
       const begin = (): Promise<void> => hold(this.#log, name, { ...note, person, kind, table: subject?.table });
       // A migration may have given the person this key. Other holds must not wait for a comparison.
       await begin().catch(async (error: unknown) => {
@@ -293,6 +296,12 @@ export class Audit {
   async #requireMigrated(): Promise<void> {
     if (await isMigrated(this.#log.query)) return;
     throw new AuditError("no-log", "this log is of release 0.4.0. Run `sealane audit attach` as its owner first");
+  }
+
+  /** The functions of release 0.5.0 let a program of 0.4.0 overlook holds and packs. */
+  async #updateFunctions(): Promise<void> {
+    if ((await versionOf(this.#log.query)) < SCHEMA_VERSION)
+      await migrate(queryWithin(this.#options.database, this.#timeoutMs)).catch(explainRefusal);
   }
 
   /** A time of the service by which the ledger has all events so far. */

@@ -14,6 +14,7 @@ import { readHolds } from "./holds.js";
 import { fromIndex } from "./indexed.js";
 import { headOf, type OpenLog } from "./log.js";
 import { actionClues, eventsSql } from "./search.js";
+import { HAS_LOST } from "./sql/finding.js";
 
 /** An error names this many decisions, and counts the others. */
 const NAMED_MAX = 3;
@@ -136,8 +137,7 @@ export async function undoneIn(
  */
 async function isWhole({ slowQuery }: OpenLog): Promise<boolean> {
   const [row] = await slowQuery<{ isWhole: boolean }>(
-    `select not exists (select from index_parts where has_lost)
-       and not exists (select from state, unnest(unindexed('{}', 1, numbered)) as span, numbered(lower(span), upper(span) - 1) where id is null)
+    `select not ${HAS_LOST}
        and array(select name from holds order by 1) = array(select name from (
          select distinct on (1) notice::json->>'hold' as name, what from ${eventsSql(actionClues("hold", "release"))} as e
          where what in ('hold', 'release') and notice is not null order by 1, id desc) as last where what = 'hold' order by 1) as "isWhole"`,

@@ -179,12 +179,11 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   expect((await database.query("select from sealane_audit.events where depth = 3")).rows).toEqual([]);
   expect(await audit.check()).toMatchObject({ ...report, expired: 4 });
 
-  // That release cannot read packs. It raises a false alarm about them, and harms nothing.
+  // That release continues beside the packs.
   await old.record({ what: "login", person: "18", kind: "visitor" });
   expect(await old.erase("18")).toBe(1);
   expect(await old.expire({ before })).toMatchObject({ expired: 0 });
-  expect(new Set((await old.check()).findings.map(({ problem }) => problem))).toEqual(new Set(["removed"]));
-  expect(await audit.check()).toMatchObject({ erased: 3, expired: 4, problems: 0 });
+  for (const each of [old, audit]) expect(await each.check()).toMatchObject({ erased: 3, expired: 4, problems: 0 });
 });
 
 test.each(["0.3.0", "0.4.0"])("erase and holds find an address among the events of %s", async (release) => {

@@ -60,8 +60,9 @@ export async function channelOf(release: string) {
   return import(pathToFileURL(join(dir, "library.mjs")).href);
 }
 
-export async function programsOf(release: string): Promise<Programs> {
-  const dir = await temporaryDir();
+/** @param folder - By default the programs get one that ends with the test. */
+export async function programsOf(release: string, folder?: string): Promise<Programs> {
+  const dir = folder ?? (await temporaryDir());
   await unpack(join(PACKAGE, release, "programs.json.br"), dir);
   return loadPrograms(release, dir);
 }

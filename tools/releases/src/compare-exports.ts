@@ -5,7 +5,7 @@ import { exportsOf, exportsOfFile, isValue, resolved } from "./compiler.js";
 import type { Break } from "./release.js";
 
 const TYPE_CHARS_MAX = 70;
-/** The library calls a program's own value of these, also in a release where no function takes one. */
+/** The library calls a program's own value of these, even if no function took one at first. */
 const IMPLEMENTED: ReadonlySet<string> = new Set(["Client"]);
 
 /**

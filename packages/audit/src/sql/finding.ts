@@ -4,6 +4,10 @@ import { BY_INDEX } from "./settings.js";
 
 const PARTS = `(select * from index_parts where first between ${windowSql("low")} and high offset 0) as parts`;
 
+/** Whether a number has no event, as after a restore that has lost some. */
+export const HAS_LOST = `(exists (select from index_parts where has_lost)
+  or exists (select from state, unnest(unindexed('{}', 1, numbered)) as span, numbered(lower(span), upper(span) - 1) where id is null))`;
+
 export const FINDING = `
   -- The numbers about which the index cannot answer a question for the columns with these scopes.
   create function sealane_audit.unindexed(scopes bigint[], low bigint, high bigint) returns int8multirange

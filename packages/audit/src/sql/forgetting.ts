@@ -1,10 +1,17 @@
 /**
  * Erasure, expiry, holds and acknowledgements. Only the owner of the log has the rights for them.
+ *
+ * Invariant: a hold without `person` and `table_name` covers all events for each release that does
+ * not know its other columns. So a new sort of hold must leave both null, and what the hold of a
+ * person or a table covers must never grow. Otherwise an earlier program destroys held events.
  */
 import { BY_INDEX } from "./settings.js";
 
 /** The SQLSTATE with which a database says that it has a hold that its caller has not seen. */
 export const NEW_HOLD = "SL002";
+
+/** It is on in a transaction whose caller has seen each hold. */
+const KNOWS_HOLDS = "sealane_audit.knows_holds";
 
 export const FORGETTING = String.raw`
   create function sealane_audit.require_owner() returns void language sql as $$ update holds set name = name where false $$;
@@ -15,16 +22,6 @@ export const FORGETTING = String.raw`
       select max(id) from tables as t,
         (select substring(coalesce(e.event, e.data) from E'^\\{(?:"at" : .*?"what" : "[a-z]+", )?"table" : ("(?:[^"\\\\]|\\\\.)*")')::json #>> '{}') as own (name)
       where name = any(names) or (name is not null and is_below(table_named(name), relation_of(t)))))
-  $$;
-  -- Only the running programs of release 0.4.0 call these two.
-  create function sealane_audit.kind_of(e events) returns text language sql stable as $$
-    select coalesce((select coalesce(settings->'aliases'->>e.kind, e.kind, settings->>'kind') from tables where id = table_of(e)), e.kind)
-  $$;
-  -- A hold of a person without a kind covers every kind, and an event without a kind is of each.
-  create function sealane_audit.hold_on(e events) returns text language sql stable as $$
-    select min(name) from holds as h where case
-      when person is not null then person = any(e.persons) and (h.kind = kind_of(e)) is not false
-      else table_name is null or table_name = e.table_name or table_name in (select unnest(names) from tables where id = table_of(e)) end
   $$;
 
   -- A condition that each row of the person $1 meets, and that an index of the application can serve.
@@ -60,14 +57,18 @@ export const FORGETTING = String.raw`
   begin
     lock table holds in share mode;
     if exists (select from holds as h where not known @> jsonb_build_array(h)) then raise sqlstate '${NEW_HOLD}'; end if;
+    perform set_config('${KNOWS_HOLDS}', 'on', true);
   end $$;
 
   -- Takes the inner layers off events. The seed is the digest of what goes, so the rest stays proven.
+  -- Without an action, it repeats a decision that the ledger has already.
   create function sealane_audit.strip(stripped json, action text, facts jsonb, actor text, more text) returns void
   language plpgsql ${BY_INDEX} set enable_hashjoin = off set enable_mergejoin = off as $$
   declare
-    terms bigint[] := begin_unindexing(stripped);
+    terms bigint[];
   begin
+    if action is not null and current_setting('${KNOWS_HOLDS}', true) is distinct from 'on' then perform require_no_hold(); end if;
+    terms := begin_unindexing(stripped);
     update events as e set salt = decode(given.seed, 'hex'), depth = given.depth,
       event = null, who = null, login = null, role = null, tx = null, before = null, data = null,
       persons = case given.depth when 4 then persons[:1] end, kind = case given.depth when 4 then kind end,

@@ -11,10 +11,18 @@ import { NOTING } from "./noting.js";
 import { NUMBERING } from "./numbering.js";
 import { PACKING, PACKS_TABLE } from "./packing.js";
 import { PERSONS } from "./persons.js";
+import { RELEASE_040 } from "./release-040.js";
 import { adoptSql } from "./rights.js";
 import { LOCK_BRIEFLY, SESSION } from "./session.js";
 import { SUMMARIES, SUMMARIES_TABLES } from "./summaries.js";
-import { FEW_STATISTICS, REFUSE_REPLICATED, SCHEMA_VERSION, TO_VERSION_2, VERSION_1 } from "./tables.js";
+import {
+  FEW_STATISTICS,
+  REFUSE_REPLICATED,
+  SCHEMA_VERSION,
+  TABLES_VERSION,
+  TO_VERSION_2,
+  VERSION_1,
+} from "./tables.js";
 import { WATCHING } from "./watching.js";
 
 /** A replaced function keeps its rights. The functions of the triggers are not among these. */
@@ -32,6 +40,7 @@ const FUNCTIONS = [
   FORGETTING,
   PACKING,
   SUMMARIES,
+  RELEASE_040,
 ]
   .join("\n")
   .replace(/^ {2}create (?=function|procedure)/gm, "  create or replace ");
@@ -42,7 +51,7 @@ const FUNCTIONS = [
  */
 export const VERSION_FOUND = `coalesce(
     (select prosrc::text from pg_catalog.pg_proc join pg_catalog.pg_namespace as n on n.oid = pronamespace
-     where nspname = 'sealane_audit' and proname = 'schema_version'),
+     where nspname = 'sealane_audit' and proname in ('schema_version', 'log_version') order by proname limit 1),
     (select 'select 1' from pg_catalog.pg_tables where schemaname = 'sealane_audit' and tablename = 'state'),
     'select 0')`;
 
@@ -88,7 +97,7 @@ declare
 begin
   perform pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('sealane_audit'));
   found_version := ${VERSION_FOUND};
-  if found_version not in ('select 0', 'select 1', 'select 2', 'select 3') then return; end if;
+  if found_version not in ('select 0', 'select 1', 'select 2', 'select 3', 'select 4') then return; end if;
   is_new := found_version = 'select 0';
   set local search_path = pg_catalog, sealane_audit, pg_temp;
   set local check_function_bodies = off;
@@ -98,23 +107,24 @@ begin
   if found_version < 'select 2' then ${[LOCK_BRIEFLY, TO_VERSION_2, REFUSE_REPLICATED].join("\n")}
   end if;
   existing := array(select oid from pg_class where relnamespace = 'sealane_audit'::regnamespace);
-  ${INDEX_TABLES}
-  ${COMPARING_TABLES}
-  ${PACKS_TABLE}
-  ${SUMMARIES_TABLES}
+  if found_version < 'select 4' then ${[INDEX_TABLES, COMPARING_TABLES, PACKS_TABLE, SUMMARIES_TABLES].join("\n")}
+  end if;
   ${FUNCTIONS}
-  create or replace function sealane_audit.schema_version() returns int language sql as 'select ${SCHEMA_VERSION}';
+  create or replace function sealane_audit.schema_version() returns int language sql as 'select ${TABLES_VERSION}';
+  create or replace function sealane_audit.log_version() returns int language sql as 'select ${SCHEMA_VERSION}';
   if found_version >= 'select 2' then
     update state set version = ${SCHEMA_VERSION};
   else
     insert into state (version) values (${SCHEMA_VERSION}); ${REVOKE}
   end if;
-  ${INDEX_RIGHTS}
-  ${adoptSql({ tables: ["packs", "summaries", "summary_parts"], functions: [], types: [] })}
-  ${FEW_STATISTICS}
-  ${MASK_KEY}
   ${GRANT}
-  ${COMPARING_RIGHTS}
+  if found_version < 'select 4' then
+    ${INDEX_RIGHTS}
+    ${adoptSql({ tables: ["packs", "summaries", "summary_parts"], functions: [], types: [] })}
+    ${FEW_STATISTICS}
+    ${MASK_KEY}
+    ${COMPARING_RIGHTS}
+  end if;
   ${KEEP_READERS}
   perform set_config(name, value, true) from unnest(names, earlier) as setting (name, value);
 end $install$`;

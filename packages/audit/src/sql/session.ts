@@ -34,7 +34,7 @@ export const SESSION = String.raw`
     set local jit = off;
     set local audit.who = ''; -- The application may have named somebody for the whole session.
     a := array(select json_array_elements_text(given::json));
-    execute format('select coalesce(json_agg(q), ''[]'')::text from (%s) as q', statement)
+    execute format('select coalesce(json_agg(q), ''[]'')::text from (%s) as q', reading_packs(statement))
       into answer using a[1], a[2], a[3], a[4], a[5], a[6], a[7];
     if getdatabaseencoding() <> 'UTF8' then answer := encode(utf8_of(answer), 'base64'); end if;
   end $$;
