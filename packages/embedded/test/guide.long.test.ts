@@ -57,15 +57,5 @@ test("the service of the guide lets no stranger in, and only the web server name
     await expect(stranger.call(`GET /${path}`), path).rejects.toMatchObject({ code: "unauthenticated" });
 
   await cluster.stop();
-  const withoutApp = await startCluster({ dir, nodes: 1 });
-  onTestFinished(() => withoutApp.stop());
-  await stranger.state();
-  const calls = [...paths, "node/maps/records/changes"].map((path) =>
-    stranger.call(`GET /${path}`, { timeoutMs: 3_000 }),
-  );
-  await Promise.all(
-    [...calls, web.append(5, { timeoutMs: 3_000 })].map((call) =>
-      expect(call).rejects.toThrow(/earlier application|nobody browse/),
-    ),
-  );
+  await expect(startCluster({ dir, nodes: 1 })).rejects.toMatchObject({ code: "other-app" });
 });

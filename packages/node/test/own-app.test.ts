@@ -2,6 +2,7 @@
 import { map, Store, utf8Text } from "@sealane/kv";
 import { soundnessOf } from "@sealane/wire/internal";
 import { expect, test } from "vitest";
+import { ownerOf } from "../src/app/ownership.js";
 import { apiKey, authenticated, defineApp, everyone, migration, recordsApp, write } from "../src/index.js";
 import { call, copyOf, found, joined, joining, put, refused, resume, sharedByTests, WatchedNode } from "./support.js";
 
@@ -90,17 +91,19 @@ test("a service moves to an application, and a node without it shows nothing and
   });
 });
 
+const USERS = "public:sealane.gov.users";
+
 test.each([
-  ["records", true, "records"],
-  ["sealane.events", true, "records"],
-  ["accounts", false, null],
-  ["public:accounts", false, null],
-  ["sealane.migrations", false, null],
-  ["public:sealane.gov.users", true, null],
-  ["public:sealane.gov.users", false, "records"],
-])("without a recorded name, the map %s (with ports: %s) shows the application %s", async (name, hasPorts, owner) => {
-  const { ownerOf } = await import("../src/app/ownership.js");
+  [["records", "sealane.events", "sealane:codecs"], true, "records"],
+  [["accounts"], false, null],
+  [["public:accounts"], false, null],
+  [["sealane.migrations"], false, null],
+  [[USERS], true, null],
+  [[USERS], false, "records"],
+  [[USERS, "records"], true, "records"],
+  [[USERS, "records", "sealane.caller"], true, null],
+])("without a recorded name, the maps %j (with ports: %s) show the application %s", (names, hasPorts, owner) => {
   const tx = new Store().begin();
-  tx.put(name, new Uint8Array(1), new Uint8Array(1));
+  for (const name of names) tx.put(name, new Uint8Array(8), utf8Text.encode("ada"));
   expect(ownerOf(tx, hasPorts)).toBe(owner);
 });

@@ -7,6 +7,7 @@ import { type Reader, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { MIGRATIONS_TABLE } from "@sealane/ledger/internal";
 import { fromUtf8, safeText } from "@sealane/wire";
 import { SINGLE } from "../base/tables.js";
+import { hasHadCallers } from "./migration-runs.js";
 
 /** The name of the default application, and of its only map. */
 export const DEFAULT_APP = "records";
@@ -15,7 +16,7 @@ const TABLE = "public:sealane.service.application";
 const KEY = u64.encode(SINGLE);
 
 /** The maps of Sealane itself. */
-const OF_SEALANE = /^(public:)?(ccf|sealane)\./;
+const OF_SEALANE = /^(public:)?(ccf|sealane)[.:]/;
 /** The default application never writes these. */
 const OF_AN_APP = [MIGRATIONS_TABLE, "sealane.schedule", "public:sealane.gov.issuers"];
 const USERS = "public:sealane.gov.users";
@@ -41,9 +42,13 @@ export function ownerOf(state: Reader, hasPorts: boolean): Owner {
   const recorded = recordedApp(state);
   if (recorded !== undefined) return recorded;
   // Releases before 0.6.0 have recorded no name, so the data must tell.
-  const isSign = (map: string): boolean =>
-    OF_SEALANE.test(map) ? OF_AN_APP.includes(map) || (hasPorts && map === USERS) : map !== DEFAULT_APP;
-  return state.maps().some(isSign) ? null : DEFAULT_APP;
+  const isSign = (map: string): boolean => (OF_SEALANE.test(map) ? OF_AN_APP.includes(map) : map !== DEFAULT_APP);
+  return state.maps().some(isSign) || (hasPorts && reliesOnUsers(state)) ? null : DEFAULT_APP;
+}
+
+/** Records that were all written without a caller show that the users have guarded nothing. */
+function reliesOnUsers(state: Reader): boolean {
+  return state.size(USERS) > 0 && (state.size(DEFAULT_APP) === 0 || hasHadCallers(state));
 }
 
 export function recordedApp(state: Reader): string | undefined {
