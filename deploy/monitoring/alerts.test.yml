@@ -32,6 +32,16 @@ tests:
       - expr: *firing
         eval_time: 6m
         exp_samples: [{ labels: '{alertname="SealaneNodeLate", instance="a"}', value: 1 }]
+  - name: a node runs without the application of its service
+    interval: 1m
+    input_series:
+      - { series: 'sealane_can_commit{job="sealane", instance="a"}', values: 1x20 }
+      - { series: 'sealane_nodes_unfit{job="sealane", instance="a"}', values: 1x20 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 14m, exp_samples: [] }
+      - expr: *firing
+        eval_time: 16m
+        exp_samples: [{ labels: '{alertname="SealaneNodeUnfit", instance="a"}', value: 1 }]
   - name: a spare has taken the place of a node
     interval: 1m
     input_series:
