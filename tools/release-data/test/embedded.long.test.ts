@@ -7,6 +7,7 @@ import { need } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { expectReleasesApart } from "../../../packages/embedded/test/processes/holding.js";
 import { LINUX, openedOn } from "../../../packages/embedded/test/processes/system.js";
+import { FORMATS_NEWEST } from "../../../packages/node/src/core/state/formats.js";
 import { RELEASE } from "../../../packages/node/src/host/shared/release.js";
 import { startAuthority } from "../src/authority.js";
 import { GATHERED, STAMPED, TRUSTING } from "../src/make-embedded.js";
@@ -111,6 +112,28 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     await command.run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json", ...kept);
   });
 
+  test("can go back to that release until its first write, and never after it", async () => {
+    const { dir, report } = await dataOf(release);
+    const folder = join(dir, "embedded/ledger");
+    const old = { ...LINUX, entry: await libraryOf(release) };
+    await (await openWhole(folder, report, {})).close();
+    const earlier = await openedOn(old, folder);
+    expect(await earlier("put", "note", "earlier")).toBe("committed");
+    await earlier.kill();
+
+    const ledger = await openWhole(folder, report, { gather: true });
+    const appended = await Promise.all([1, 2].map((value) => ledger.append(value, { prefix: "new/" })));
+    expect(appended.map(({ key }) => key)).toEqual(["new/0000000001", "new/0000000002"]);
+    expect(await ledger.call("GET /node/upgrade")).toMatchObject({ formats: FORMATS_NEWEST });
+    expect((await ledger.proof("new/0000000001")).verdict.result).toBe("proven");
+    await ledger.close();
+    await expect(openedOn(old, folder)).rejects.toThrow(`Install Sealane ${RELEASE.name} or later`);
+    const again = await openWhole(folder, report, {});
+    expect((await again.get("note")).value).toBe("earlier");
+    expect((await again.append(3, { prefix: "new/" })).key).toBe("new/0000000003");
+    await todayIn(join(dir, "embedded")).run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json");
+  });
+
   test("is restored whole from its backup", async () => {
     const { dir, report } = await dataOf(release);
     const restoring = ["--embedded", "--data-dir", "restored", "--secrets", "secrets.json", ...TRUSTING];
@@ -118,28 +141,6 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     const ledger = await openWhole(join(dir, "embedded/restored"), report, {});
     expect(await ledger.put("invoice", "today")).toMatchObject({ created: false });
   });
-});
-
-test("a folder can go back to 0.4.0 until its first append, and never after it", async () => {
-  const { dir, report } = await dataOf("0.4.0");
-  const folder = join(dir, "embedded/ledger");
-  const old = { ...LINUX, entry: await libraryOf("0.4.0") };
-  const before = await openWhole(folder, report, {});
-  await before.putMany([{ key: "note", value: "today", if: "absent" }], { atomic: true });
-  expect(await before.call("GET /node/upgrade")).toMatchObject({ formats: 3, next: null });
-  await before.close();
-  const earlier = await openedOn(old, folder);
-  expect(await earlier("get", "note")).toBe("today");
-  await earlier.kill();
-
-  const ledger = await openWhole(folder, report, { gather: true });
-  const appended = await Promise.all([ledger.append(1), ledger.append(2)]);
-  expect(appended.map(({ key }) => key)).toEqual(["0000000001", "0000000002"]);
-  expect((await ledger.proof("0000000001")).verdict.result).toBe("proven");
-  await ledger.close();
-  await expect(openedOn(old, folder)).rejects.toThrow(`Install Sealane ${RELEASE.name} or later`);
-  expect((await (await openWhole(folder, report, {})).append(3)).key).toBe("0000000003");
-  await todayIn(join(dir, "embedded")).run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json");
 });
 
 test.each(RELEASES.filter(hasEvents))("the logs of %s keep their events, and continue", async (release) => {

@@ -130,15 +130,17 @@ export async function expectReleasesApart(
   isTold = true,
 ): Promise<void> {
   const folder = await newFolder();
-  // An earlier release opens only a folder that has its formats.
-  await (await openedOn(earlier, folder)).kill();
+  // An earlier release opens only a folder that has its formats, so today's must not write.
+  const founder = await openedOn(earlier, folder);
+  expect(await founder("put", KEY, VALUE)).toBe("committed");
+  await founder.kill();
   const [holder, newcomer] = await Promise.all([openedOn(holding, folder), actorOn(coming)]);
   const occupant = await readFile(join(folder, "occupant"), "utf8");
   await expect(newcomer("open", folder, { timeoutMs: 12_000 })).rejects.toMatchObject(
     isTold ? { code: "other-app", message: expect.stringContaining("another release") } : { code: "timeout" },
   );
   expect(await readFile(join(folder, "occupant"), "utf8")).toBe(occupant);
-  expect(await holder("put", KEY, VALUE)).toBe("committed");
+  expect(await holder("get", KEY)).toBe(VALUE);
   await holder.kill();
   await newcomer("open", folder, {});
   expect(await newcomer("get", KEY)).toBe(VALUE);
