@@ -8,6 +8,7 @@ import { EvidenceMaker } from "./commit-evidence.js";
 import { checkEntry, decodeEntry } from "./decode-entry.js";
 import { encodeEntry, planEntry, writeEntry } from "./encode-entry.js";
 import { parseEntryHeader } from "./entry-header.js";
+import { EntryCiphers } from "./sealing.js";
 
 const decodeCode = (bytes: Uint8Array) => codeOf(() => decodeEntry(suite, secrets, bytes));
 const input = { view: view(3), seqno: seqno(7), writeSet: put("k", "v") };
@@ -147,11 +148,11 @@ describe("encodeEntry", () => {
     const target = new Uint8Array(plan.bytes);
     const broken = {
       keysFor: () => ({
-        aead: {
+        ciphers: new EntryCiphers(suite, new Uint8Array(32), {
           seal: () => {
             throw new Error("no memory");
           },
-        },
+        }),
         evidence: new EvidenceMaker(suite, new Uint8Array(32)),
       }),
     };
