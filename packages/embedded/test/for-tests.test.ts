@@ -91,3 +91,12 @@ test("fake timers stop nothing, and give no time unless `clock` asks them", asyn
   vi.useRealTimers();
   for (const timeMs of times) expect(timeMs).toSatisfy((ms) => ms >= beganMs - 1_000 && ms <= Date.now() + 1_000);
 });
+
+test("a fake date that was there before the ledger's code does not stop its time", async () => {
+  const beganMs = Date.now();
+  vi.useFakeTimers({ now: new Date("2031-03-04T05:06:07Z") });
+  onTestFinished(() => void vi.useRealTimers());
+  vi.resetModules();
+  const { timeOfDayMs } = await import("../../node/src/host/shared/clock.js");
+  expect(timeOfDayMs() - beganMs).toSatisfy((ms) => ms >= 0 && ms < 3_600_000);
+});

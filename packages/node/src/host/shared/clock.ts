@@ -1,8 +1,13 @@
 import { uptime } from "node:os";
 import { performance } from "node:perf_hooks";
+import { runInNewContext } from "node:vm";
 
-/** Fake timers replace the global one. */
-const SystemDate = Date;
+/** Fake timers replace the global one, perhaps before this module loads. */
+const SystemDate: DateConstructor = isBuiltIn(Date) ? Date : runInNewContext("Date");
+
+function isBuiltIn(given: DateConstructor): boolean {
+  return /^function Date\(\) \{\s*\[native code\]/.test(Function.prototype.toString.call(given));
+}
 
 /** The machine's clock, in ms since 1970. */
 export function timeOfDayMs(): number {
