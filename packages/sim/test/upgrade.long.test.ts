@@ -9,6 +9,7 @@ import { registersSubject } from "../src/registers.js";
 
 /** A release that knows only the first formats. */
 const PREVIOUS = { release: { name: "0.1.0", formats: 1 } };
+const NEWEST = 5;
 const upgradeAfterMs = 5_000;
 
 function service(options: Omit<ClusterOptions, "seed">) {
@@ -37,23 +38,23 @@ const runs = ({ config }: SimulatedNode) => config.release?.formats;
 describe("new formats", () => {
   it("are used when all nodes have known them for long enough, and then nobody can go back", () => {
     const cluster = service({ before: PREVIOUS });
-    for (const place of [0, 1, 2]) if (runs(cluster.places[place] as SimulatedNode) === 4) change(cluster, place);
+    for (const place of [0, 1, 2]) if (runs(cluster.places[place] as SimulatedNode) === NEWEST) change(cluster, place);
     change(cluster, 1);
     change(cluster, 2);
     cluster.run(4 * upgradeAfterMs);
     expect(cluster.primary?.upgrade).toMatchObject({
       formats: 1,
-      next: { formats: 5, waitsFor: [cluster.places[0]?.id] },
+      next: { formats: NEWEST, waitsFor: [cluster.places[0]?.id] },
     });
     change(cluster, 2); // back
-    expect(cluster.places.map(runs)).toEqual([1, 4, 1]);
+    expect(cluster.places.map(runs)).toEqual([1, NEWEST, 1]);
     change(cluster, 0);
     change(cluster, 2);
     cluster.run(upgradeAfterMs / 2);
     expect(cluster.primary?.upgrade?.formats).toBe(1);
-    cluster.until(() => cluster.places.every((node) => node.upgrade?.formats === 4));
+    cluster.until(() => cluster.places.every((node) => node.upgrade?.formats === NEWEST));
     change(cluster, 1);
-    expect(cluster.places.map(runs)).toEqual([4, 4, 4]);
+    expect(cluster.places.map(runs)).toEqual([NEWEST, NEWEST, NEWEST]);
   });
 
   it("wait for a node that goes back at the last moment", () => {

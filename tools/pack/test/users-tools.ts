@@ -98,9 +98,10 @@ export function testUsersTools(installed: () => Shell): void {
     expect(await sh(`esbuild ${source} ${flags} --outfile=out/a.${extension} 2>&1`, shell)).toBe("");
     expect(await runAlone(shell, "out", `a.${extension}`)).toBe(PRINTED);
     const code = await readFile(join(shell.cwd, `out/a.${extension}`), "utf8");
-    // One line asks whether a folder around a build of Next.js is a project. It reads nothing.
+    // Two lines ask whether a folder around a build of Next.js is a project. They read nothing.
     expect(code.split("\n").filter((line) => /@aws-sdk|package\.json/.test(line))).toEqual([
-      expect.stringMatching(/\(\{ project: .*existsSync.*, "package\.json"\)/),
+      expect.stringMatching(/PROJECT_FILES = \["package\.json"/),
+      expect.stringMatching(/has\(\w+\)\("package\.json"\)/),
     ]);
     await sh(`esbuild others.mjs ${flags} --outfile=out/b.${extension}`, shell);
     expect(await runAlone(shell, "out", `b.${extension}`)).toBe(`${OTHERS_PRINT}\n`);
