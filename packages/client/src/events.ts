@@ -5,7 +5,7 @@ import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";
 import { ANY, FLAG, type Known, OF_A_CALL, refuseUnknown } from "./known-options.js";
-import { otherLogs, requireWithin, warnOfEmptyPrefix } from "./prefix.js";
+import { requireWithin, warnOfEmptyPrefix } from "./prefix.js";
 import type { AppendedEvent, AppendOptions, EventsOptions } from "./records-client.js";
 import { withQuery } from "./requests.js";
 import { throwIfAborted } from "./waits.js";
@@ -50,7 +50,6 @@ export async function* eventsOf(
     ...textsIn({ caller, prefix, after: options.after }),
     ...{ since: from?.toISOString(), until: to?.toISOString(), order: newestFirst ? "descending" : undefined },
   };
-  // `prefix: undefined` is how a program passes on an optional filter, so that only warns.
   warnOfEmptyPrefix("events", options);
   let most = Number.isFinite(limit) ? EVENTS_PAGE_MAX : FIRST_PAGE_EVENTS;
   for (let left = limit, { after } = options; left > 0; most = EVENTS_PAGE_MAX) {
@@ -58,7 +57,6 @@ export async function* eventsOf(
     const { events, next } = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
     const keys = events.map(({ key }) => key);
     requireWithin(prefix, keys);
-    if (prefix === "" && keys.some((key) => key.includes("/"))) throw otherLogs("");
     for (const event of events) {
       throwIfAborted(signal);
       yield event;

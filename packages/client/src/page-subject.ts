@@ -59,7 +59,7 @@ function keepsPrefix(own: Uint8Array, asked: string): boolean {
 export function logsBeyond(prefix: string, changes: readonly ProvenChange[]): Set<string> {
   const decoder = new TextDecoder(); // The keys of an application need not be text.
   const logs = new Set<string>();
-  for (const change of prefix.endsWith("/") ? [] : changes) {
+  for (const change of prefix === "" || prefix.endsWith("/") ? [] : changes) {
     const log = EVENT_KEY.exec(decoder.decode(change.key))?.[1];
     if (log?.startsWith(prefix)) logs.add(log);
   }

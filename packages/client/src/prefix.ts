@@ -10,21 +10,10 @@ type Prefixed = { readonly prefix?: string | undefined };
 /**
  * An unset variable gives `prefix: undefined` or `prefix: ""`. A program may also mean all keys
  * with that, so this only warns.
- * @returns whether the options have such a prefix.
  */
-export function warnOfEmptyPrefix(call: string, options: Prefixed): boolean {
+export function warnOfEmptyPrefix(call: string, options: Prefixed): void {
   const isEmpty = typeof options === "object" && "prefix" in options && !options.prefix;
   if (isEmpty) warnOnce(`${call} has got an empty "prefix", which stands for all keys. If you mean that, leave it out`);
-  return isEmpty;
-}
-
-/** @param prefix - It is empty or lacks its slash, and a log has a longer name that begins so. */
-export function otherLogs(prefix: string): Error {
-  return malformed(
-    prefix === ""
-      ? 'the prefix is empty, so this would show every log. Give that of one log, or leave "prefix" out for all'
-      : `this prefix would show every log whose name begins so. For one log, give "${prefix}/"`,
-  );
 }
 
 /**

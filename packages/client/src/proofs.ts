@@ -51,7 +51,7 @@ import {
   trustOf,
 } from "./past.js";
 import { endOfPeriod } from "./period-end.js";
-import { otherLogs, warnOfEmptyPrefix } from "./prefix.js";
+import { warnOfEmptyPrefix } from "./prefix.js";
 import { serviceReference } from "./reference.js";
 
 export type { At, ExportFacts, ProofFacts, ProvenChange, StateFacts, Subject, VerifiedProof };
@@ -214,7 +214,7 @@ export class Proofs {
   ): AsyncGenerator<ExportPage<Facts>, void> {
     const { prefix, endpoint, record, ...options } = asked;
     const call = callOptionsOf(options);
-    const isUnset = warnOfEmptyPrefix("at" in times ? "a state" : "an export", asked);
+    warnOfEmptyPrefix("at" in times ? "a state" : "an export", asked);
     const path = endpointPath(endpoint ?? "/changes");
     for (let cursor: string | undefined; ; ) {
       const query = { ...times, prefix, cursor };
@@ -223,8 +223,9 @@ export class Proofs {
       const page = writeJson(answer);
       const changes = await check.add(page).catch(refuse);
       const own = new TextDecoder().decode(requireAsked(answer, { times, endpoint, prefix, wholeMap }));
-      for (const log of own !== "" || isUnset ? logsBeyond(own, changes) : [])
-        if (await isLog(this.#client, log, call)) throw otherLogs(own);
+      for (const log of logsBeyond(own, changes))
+        if (await isLog(this.#client, log, call))
+          throw malformed(`this prefix would show every log whose name begins so. For one log, give "${own}/"`);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);
         if (record === true && facts.statement === undefined) throw notRecorded();

@@ -83,23 +83,6 @@ test("a report with a prefix has no users, and says so", async () => {
   expect(heard).toEqual([expect.stringContaining("has no roles")]);
 });
 
-test.each([undefined, ""])("the prefix %j puts no log with a name into a file", async (prefix) => {
-  const { ledger, leave } = await atStart();
-  warnings();
-  await ledger.append(1);
-  expect(await all(ledger.events({ prefix }))).toHaveLength(1);
-  await ledger.append(2, { prefix: "acme/" });
-  leave();
-  for (const ask of [
-    ...(prefix === "" ? [(options) => all(ledger.events(options))] : []),
-    async (options) => new Response(await ledger.report({ ...options, to })).text(),
-    (options) => all(new Proofs(ledger).state({ ...options, at: to })),
-  ]) {
-    await expect(ask({ prefix })).rejects.toThrow("the prefix is empty");
-    await ask({});
-  }
-});
-
 test("an export from the files of a ledger shows no other log either", async () => {
   const folder = await newFolder();
   const ledger = await opened(folder);
@@ -112,17 +95,29 @@ test("an export from the files of a ledger shows no other log either", async () 
   const secrets = new LedgerSecrets(ledgerSecrets.map(({ from, key }) => ({ from, key: fromBase64(key) })));
   const exported = (asked) =>
     all(exportFromLedger({ ledger: folder, secrets, serviceCertificate, since: new Date(0), ...asked }));
-  for (const prefix of ["shop-1", "", undefined]) await expect(exported({ prefix })).rejects.toThrow("every log");
-  const counts = [{ prefix: "shop-1/" }, { prefix: "note-" }, {}].map(async (asked) => (await exported(asked))[0]);
+  await expect(exported({ prefix: "shop-1" })).rejects.toThrow("every log");
+  const counts = [{ prefix: "shop-1/" }, { prefix: "note-" }, { prefix: "" }].map(
+    async (asked) => (await exported(asked))[0],
+  );
   expect((await Promise.all(counts)).map(({ changes }) => changes.length)).toEqual([1, 1, 3]);
 });
 
-test("an empty prefix of records causes a warning", async () => {
-  const ledger = await temporary();
+test("an empty prefix stands for all keys, and causes a warning", async () => {
+  const { ledger, leave } = await atStart();
   const heard = warnings();
-  await all(ledger.list());
-  expect(heard).toEqual([]);
-  await all(ledger.list({ prefix: undefined }));
-  await all(ledger.changes({ prefix: "" }));
-  expect(heard).toEqual(["list", "changes"].map((call) => expect.stringContaining(`${call} has got an empty`)));
+  await ledger.append(1, { prefix: "acme/" });
+  leave();
+  const calls = {
+    list: (options) => all(ledger.list(options)),
+    changes: (options) => all(ledger.changes(options)),
+    events: (options) => all(ledger.events(options)),
+    "an export": async (options) => [await new Response(await ledger.report({ ...options, to })).text()],
+    "a state": (options) => all(new Proofs(ledger).state({ ...options, at: to })),
+  };
+  for (const [index, [name, call]] of Object.entries(calls).entries()) {
+    await call({});
+    expect(heard).toEqual([]);
+    expect(JSON.stringify(await call({ prefix: index % 2 === 0 ? "" : undefined }))).toContain("acme/0000000001");
+    expect(heard.splice(0)).toEqual([expect.stringContaining(`${name} has got an empty`)]);
+  }
 });

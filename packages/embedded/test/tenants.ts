@@ -121,8 +121,8 @@ export async function tryTenants(seed: number, questions: number, options = {}):
     const tenant = pick(tenants);
     const others = tenants.filter((each) => each !== tenant);
     const { prefix: own, name } = tenant;
-    // A slip drops the slash or the whole prefix. Calls for logs must refuse that.
-    const prefix = pick([own, own, own, own, name, "", undefined]);
+    // A slip drops the slash. Calls for logs must refuse that.
+    const prefix = pick([own, own, own, name]);
     const scope = pick([
       { prefix },
       { prefix, endpoint: "/node/maps/records/changes" },
@@ -141,7 +141,7 @@ export async function tryTenants(seed: number, questions: number, options = {}):
       state: () => proofs.state({ ...scope, at }),
       proof: () => ledger.proof(key, { ...flags, at: pick([undefined, at]) }),
       history: () => ledger.history(key),
-      events: () => ledger.events({ prefix: prefix ?? own, after, caller, newestFirst: flags.record }),
+      events: () => ledger.events({ prefix, after, caller, newestFirst: flags.record }),
       changes: () => ledger.changes({ prefix: own }),
       list: () => ledger.list({ prefix: own }),
     };

@@ -111,9 +111,9 @@ export async function* exportFromLedger(options: LedgerExportOptions): AsyncGene
     );
   const { source, checks, trust } = await open(options);
   const found = await provePeriod(source, question, checks);
-  // The prefix `shop-1` would show the events of `shop-10/`, and an unset variable all logs.
-  if (found.hasNamedLog && "prefix" in options && typeof prefix === "string" && !prefix.endsWith("/")) {
-    const advice = prefix === "" ? 'Give that of one log, or leave "prefix" out' : `For one log, give "${prefix}/"`;
+  // The prefix `shop-1` would show the events of `shop-10/`.
+  if (found.hasNamedLog && typeof prefix === "string" && /[^/]$/.test(prefix)) {
+    const advice = `For one log, give "${prefix}/"`;
     throw new OperateError("bad-option", `this prefix would show every log whose name begins so. ${advice}`);
   }
   const end = endOf(found, map);
