@@ -23,7 +23,9 @@ export async function withFolder<T>(
   const app = file === undefined ? undefined : await readApp(file);
   const ledger = await open(folder, { ...options, app, as: id === undefined ? undefined : { id, roles } }).catch(
     (cause: unknown) => {
-      throw errorCode(cause) === "timeout" ? new CliError(errorMessage(cause), { cause }) : cause;
+      // With a TypeError, `open` refuses what it was given, such as a path in a build of Next.js.
+      const isClear = errorCode(cause) === "timeout" || cause instanceof TypeError;
+      throw isClear ? new CliError(errorMessage(cause), { cause }) : cause;
     },
   );
   try {

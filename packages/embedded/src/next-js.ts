@@ -24,7 +24,7 @@ interface Build {
 export function folderFor(path: string): string {
   // A standalone server sets the first variable, and the command `next` the second.
   const { __NEXT_PRIVATE_STANDALONE_CONFIG: config, NEXT_RUNTIME: runtime } = process.env;
-  if (config === undefined && runtime === undefined) return resolve(path);
+  if (config === undefined && runtime === undefined) return outsideServer(resolve(path));
   const { distDir } = fieldsOf(JSON.parse(config || "{}"));
   const name = typeof distDir === "string" ? distDir : BUILD_DEFAULT;
   const home = buildAround(process.cwd(), name);
@@ -43,6 +43,17 @@ export function folderFor(path: string): string {
     const advice = `Write "./${relative(".", path).replaceAll(sep, "/")}", or read the path from a variable of the environment`;
     warnOnce(`if the path ${path} comes from process.cwd(), ${harm}. ${advice}`);
   }
+  return folder;
+}
+
+/** A script or a command still reaches a ledger in a build, so that somebody can rescue it. */
+function outsideServer(folder: string): string {
+  const build = buildAround(folder, BUILD_DEFAULT);
+  if (build === undefined) return folder;
+  const harm = `the next build of Next.js deletes ${folder}`;
+  if (!exists(resolve(folder, "node.private.json")))
+    throw new TypeError(`${harm}. Choose a path outside ${build.path}`);
+  warnOnce(`${harm}. Move that ledger out of ${build.path}`);
   return folder;
 }
 
@@ -71,7 +82,7 @@ function fromProject({ path: build, project }: Build, path: string): string {
 function buildAround(folder: string, name: string): Build | undefined {
   const parts = folder.split(sep);
   const above = parts.map((_, index) => resolve(parts.slice(0, index + 1).join(sep) + sep));
-  const has = (place: string) => (file: string) => existsSync(resolve(place, file));
+  const has = (place: string) => (file: string) => exists(resolve(place, file));
   // The outermost counts, because a standalone server has a copy of its project within the build.
   for (const [index, path] of above.entries()) {
     const outside = above.slice(0, index);
@@ -84,6 +95,15 @@ function buildAround(folder: string, name: string): Build | undefined {
     if (project !== undefined || BUILD_FILES.every(has(path)) || hasServer()) return { path, project };
   }
   return undefined;
+}
+
+/** Under `node --permission`, a look at the folders above a ledger may throw. */
+function exists(path: string): boolean {
+  try {
+    return existsSync(path);
+  } catch {
+    return false;
+  }
 }
 
 function isWithin(folder: string, path: string): boolean {

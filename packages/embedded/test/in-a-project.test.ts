@@ -115,6 +115,21 @@ test("`next start` keeps no ledger in a build whose name it does not tell", asyn
   await expect(open("./out/ledger")).rejects.toThrow(/next build of Next.js deletes/);
 });
 
+test("a plain script begins no ledger in a build, but reaches one that is there", async () => {
+  const build = await newFolder("out");
+  const old = join(build, "standalone", "old");
+  await (await open(old)).close();
+  for (const name of ["build", "routes"]) await writeFile(join(build, `${name}-manifest.json`), "{}");
+  const warnings = inNext("NEXT_RUNTIME", undefined);
+  for (const path of [join(build, "new"), join(build, "standalone", "new")])
+    await expect(open(path)).rejects.toThrow(/next build of Next.js deletes.* path outside/);
+  expect(await readdir(join(build, "standalone"))).toEqual(["old"]);
+  await (await open(old)).close();
+  // A standalone server that was copied away has its build beside the ledger.
+  await (await open(join(build, "..", "ledger"))).close();
+  expect(warnings()).toEqual([expect.stringMatching(/next build of Next.js deletes .*old\. Move/)]);
+});
+
 test("a path that climbs out of the build begins no second ledger", async () => {
   const { project } = await inStandalone("./.next");
   const [meant, found] = [join(project, "../../data"), join(project, "data")];
