@@ -9,6 +9,7 @@ import { chmod, mkdir, readdir, readFile, realpath, stat, symlink, unlink, write
 import { connect, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, isAbsolute, join } from "node:path";
+import { requireAccess } from "@sealane/node/embedded";
 import { withShortPath } from "@sealane/node/lock";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { VERSION } from "./pipe.js";
@@ -69,6 +70,7 @@ export async function readDoor(folder: string): Promise<Door | undefined> {
   } catch (error) {
     // Windows says EPERM or EBUSY about a file that is being removed or scanned.
     if (error instanceof SyntaxError || /^(ENOENT|ENOTDIR|EPERM|EBUSY)$/.test(errorCode(error) ?? "")) return undefined;
+    if (errorCode(error) === "EACCES") await requireAccess(folder, ["", GUESTS, join(GUESTS, NOTE)], "read");
     throw error;
   }
 }

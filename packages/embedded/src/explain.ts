@@ -48,8 +48,10 @@ export function unusable(folder: string, error: unknown): ClientError {
 /** @returns the error of `open` or `close`. It keeps its code. */
 export function explainOpen(folder: string, error: unknown): unknown {
   if (!(error instanceof Error)) return error;
-  if (SYSTEM_CODE.test(errorCode(error) ?? ""))
-    return Object.assign(new Error(cannotUse(folder, error), { cause: error }), { code: errorCode(error) });
+  if (SYSTEM_CODE.test(errorCode(error) ?? "")) {
+    const { code, path } = fieldsOf(error);
+    return Object.assign(new Error(cannotUse(folder, error), { cause: error }), { code, path });
+  }
   if (error.name !== "NodeError") return error;
   const system = systemErrorIn(error);
   const code = errorCode(error);

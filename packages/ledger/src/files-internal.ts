@@ -1,3 +1,3 @@
 /** Entry point `@sealane/ledger/files/internal`, for sibling packages. It is not promised. */
 export { syncNewName } from "./files/node-disk.js";
-export { handOver, ownerProblem } from "./files/owner.js";
+export { accessProblem, emptyFolderProblem, handOver, ownerProblem } from "./files/owner.js";

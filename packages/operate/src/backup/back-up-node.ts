@@ -5,6 +5,7 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
 import { type BackedUp, type BackupSource, backUp, backupPlace } from "@sealane/ledger/backup";
 import { ledgerDirectory, missingFromArchives } from "@sealane/ledger/files";
+import { emptyFolderProblem } from "@sealane/ledger/files/internal";
 import { unreadableEnd } from "@sealane/ledger/internal";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { errorMessage, seqno } from "@sealane/wire";
@@ -63,6 +64,8 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   const store = await openOwnStore(options.to);
   if (await holdsNode(store.location))
     throw new OperateError("unsafe-location", `"${store.location}" holds a node. Choose another place for the backup`);
+  const problem = dryRun ? undefined : await emptyFolderProblem(store.location);
+  if (problem !== undefined) throw new OperateError("unsafe-location", problem);
   let unnoted: NodeBackedUp["leftOut"];
   const node = backupSource(dataDir, (first, last) => {
     unnoted = { first, last };

@@ -31,7 +31,7 @@ import type { QuoteFormat } from "@sealane/attestation/policy";
 import type { BackupPlace } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
 import { ownerProblem } from "@sealane/ledger/files/internal";
-import type { View } from "@sealane/wire";
+import { errorCode, type View } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { assertKnown } from "../../core/state/formats.js";
 import type { HardState } from "../../core/state/replay.js";
@@ -46,11 +46,13 @@ import { KnownDamage } from "./known-damage.js";
 import { EmbeddedFile, LeaseFile, NodeFile, StateFile, StateNeeds } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
 import { Room } from "./room.js";
-import { cannotUse, jsonText, SmallFiles } from "./small-files.js";
+import { cannotUse, jsonText, requireAccess, SmallFiles } from "./small-files.js";
 import { SnapshotStore } from "./snapshot-store.js";
 import { unsyncedDisk } from "./unsynced-disk.js";
 
 const EMBEDDED = "embedded.json";
+const OPEN_CHUNK = /^ledger_[\d-]+$/;
+const OF_THE_LOCK = /^(occupant|lock\.)/;
 
 export class DataDir {
   readonly path: string;
@@ -130,8 +132,12 @@ export class DataDir {
       const confined = this.attestation && this.disk;
       this.#occupancy = await Occupancy.begin(this.path, OCCUPANCY_TIMES, this.#problems, confined);
       await this.disk.remove(join(this.path, "node.pid")).catch(unlessMissing); // Release 0.1.0 wrote this file.
+      await this.#requireWritable();
     } catch (cause) {
+      await this.release().catch(() => {}); // The first error says why.
       if (cause instanceof NodeError) throw cause;
+      if (this.keyFiles && errorCode(cause) === "EACCES")
+        await requireAccess(this.path, ["", ...(await this.names()).filter((name) => OF_THE_LOCK.test(name))], "write");
       throw cannotUse(this.path, "written", cause);
     }
   }
@@ -264,6 +270,17 @@ export class DataDir {
     // Without its private file the directory holds no node, so that file goes first.
     for (const name of [PRIVATE_FILE, "node.json", "state.json"]) await this.setAside(name);
     if ((await this.#files.readText("service.pem")) !== serviceCertificate) await this.setAside("service.pem");
+  }
+
+  /**
+   * Without this check, a file of another user would later look like a failing disk. It skips the
+   * committed chunks, which are only read, and the small files, which are replaced by a rename.
+   */
+  async #requireWritable(): Promise<void> {
+    if (this.attestation !== undefined) return;
+    const chunks = (await this.names("ledger")).filter((name) => OPEN_CHUNK.test(name));
+    const names = ["ledger", "snapshots", "pages.cache", ...chunks.map((name) => join("ledger", name))];
+    await requireAccess(this.path, names, "write");
   }
 
   /** The folder itself stays, because it may be a volume of its own. */

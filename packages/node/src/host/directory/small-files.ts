@@ -1,6 +1,7 @@
 /** Reads and replaces whole files in a node's directory. */
 import { basename, dirname, join } from "node:path";
-import { type Disk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { type Disk, nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { accessProblem } from "@sealane/ledger/files/internal";
 import { errorCode, errorMessage } from "@sealane/wire";
 import type { shape } from "@sealane/wire/internal";
 import { NodeError } from "../shared/errors.js";
@@ -30,6 +31,7 @@ export class SmallFiles {
       return (await this.#disk.list(path)).sort();
     } catch (cause) {
       if (errorCode(cause) === "ENOENT") return [];
+      await this.#explainDenial(folder, cause);
       throw cannotUse(errorCode(cause) === "ENOTDIR" ? join(path, "node.json") : path, "read", cause);
     }
   }
@@ -40,6 +42,7 @@ export class SmallFiles {
     try {
       return await readSmallFile(this.#disk, path);
     } catch (cause) {
+      await this.#explainDenial(name, cause);
       throw cannotUse(path, "read", cause);
     }
   }
@@ -89,6 +92,16 @@ export class SmallFiles {
       await this.#disk.rename(path, `${path}.${number}.ignored`);
     });
   }
+
+  async #explainDenial(name: string, cause: unknown): Promise<void> {
+    if (this.#disk === nodeDisk && errorCode(cause) === "EACCES") await requireAccess(this.#path, ["", name], "read");
+  }
+}
+
+/** @throws NodeError `data-dir-damaged` if another user has one of these files, and denies it. */
+export async function requireAccess(path: string, names: readonly string[], action: "read" | "write"): Promise<void> {
+  const problem = await accessProblem(path, names, action);
+  if (problem !== undefined) throw new NodeError("data-dir-damaged", problem);
 }
 
 export function jsonText(value: unknown): string {
