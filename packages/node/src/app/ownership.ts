@@ -16,7 +16,7 @@ const TABLE = "public:sealane.service.application";
 const KEY = u64.encode(SINGLE);
 
 /** The maps of Sealane itself. */
-const OF_SEALANE = /^(public:)?(ccf|sealane)[.:]/;
+export const OF_SEALANE = /^(public:)?(ccf|sealane)[.:]/;
 /** The default application never writes these. */
 const OF_AN_APP = [MIGRATIONS_TABLE, "sealane.schedule", "public:sealane.gov.issuers"];
 const USERS = "public:sealane.gov.users";
@@ -27,7 +27,7 @@ export interface AppClaim {
   readonly name: string;
   /**
    * The applications whose ledgers it runs: its own name, and then its former ones. Undefined if
-   * the operator has asked for the default application by name, which then runs any ledger.
+   * it runs any ledger, as the default one does when the operator has asked for it by name.
    */
   readonly names: readonly string[] | undefined;
   /** The node only looks into a folder. It opens any ledger, and records nothing. */
@@ -42,8 +42,16 @@ export function ownerOf(state: Reader, hasPorts: boolean): Owner {
   const recorded = recordedApp(state);
   if (recorded !== undefined) return recorded;
   // Releases before 0.6.0 have recorded no name, so the data must tell.
-  const isSign = (map: string): boolean => (OF_SEALANE.test(map) ? OF_AN_APP.includes(map) : map !== DEFAULT_APP);
   return state.maps().some(isSign) || (hasPorts && reliesOnUsers(state)) ? null : DEFAULT_APP;
+}
+
+function isSign(map: string): boolean {
+  return OF_SEALANE.test(map) ? OF_AN_APP.includes(map) : map !== DEFAULT_APP;
+}
+
+/** Users and callers prove no application, but they leave a doubt. */
+export function isSurelyDefault(state: Reader): boolean {
+  return !state.maps().some(isSign) && state.size(USERS) === 0 && !hasHadCallers(state);
 }
 
 /** Records that were all written without a caller show that the users have guarded nothing. */
@@ -82,6 +90,6 @@ export function otherAppText(subject: string, owner: Owner, name: string): strin
     const named = `To let everybody in, ask for the default one: --app ${DEFAULT_APP} (in a program: app: recordsApp).`;
     return `${subject} belongs to ${whose}, and none was given. ${give} ${named}`;
   }
-  const renamed = "If you have renamed it, put its earlier name into `formerNames` of `defineApp`.";
+  const renamed = `If you have renamed it, or that name was recorded by mistake, add formerNames: ["${safeText(owner ?? "")}"] to your application.`;
   return `${subject} belongs to ${whose}, and not to "${safeText(name)}". ${give} ${renamed}`;
 }

@@ -21,6 +21,7 @@ type Rules = {
 const keep = "keep";
 const RULES: Rules = {
   "application-failed": { what: keep, why: "outline" },
+  "no-application": {},
   migration: { name: keep, failure: "outline" },
   problem: { what: keep, why: "outline" },
   issuer: { issuer: keep, state: keep, problem: "outline" },

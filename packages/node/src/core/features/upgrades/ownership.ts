@@ -6,10 +6,20 @@ import type { Reader } from "@sealane/kv";
 import { safeText } from "@sealane/wire";
 import type { JoinerApp } from "@sealane/wire/internal";
 import { migrationProgress } from "../../../app/migrations.js";
-import { DEFAULT_APP, mayRun, nameAfter, otherAppText, recordApp, recordedApp } from "../../../app/ownership.js";
+import {
+  DEFAULT_APP,
+  isSurelyDefault,
+  mayRun,
+  nameAfter,
+  otherAppText,
+  recordApp,
+  recordedApp,
+} from "../../../app/ownership.js";
 import { conflict, FaultError } from "../../../base/errors.js";
+import { formatsIn } from "../../../base/tables.js";
 import type { Duty, JoinerCheck } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
+import { FORMATS_WITH_SEALING_2 } from "../../state/formats.js";
 import { nodeInfos } from "../../state/tables.js";
 import type { Migrator } from "./migrator.js";
 
@@ -17,11 +27,24 @@ export function ownership({ config, log, outputs, execution: { fitness } }: Node
   const { claim } = fitness;
   /** What `look` has found last. */
   let wasOther = false;
+  const hasPorts = config.isEmbedded !== true;
+  const isDefault = claim.name === DEFAULT_APP;
+  const isAskedFor = claim.names === undefined;
+  let mayWarn = hasPorts && isDefault && !isAskedFor;
 
   const isDue = (latest: Reader): boolean => {
     const before = recordedApp(latest);
-    return nameAfter(claim, before) !== before && claim.isVisitor !== true && migrator.canRun(latest);
+    if (nameAfter(claim, before) === before || claim.isVisitor === true) return false;
+    return (!isDefault || isDefaultForGood(latest)) && migrator.canRun(latest);
   };
+
+  /**
+   * The default name overrides every sign of an application, so it must be certain. Before these
+   * formats, an earlier release could still give the ledger an application, and record nothing.
+   */
+  function isDefaultForGood(latest: Reader): boolean {
+    return (hasPorts && isAskedFor) || (formatsIn(latest) >= FORMATS_WITH_SEALING_2 && isSurelyDefault(latest));
+  }
 
   const duty: Duty = {
     take(store) {
@@ -75,13 +98,21 @@ export function ownership({ config, log, outputs, execution: { fitness } }: Node
    */
   function look(): void {
     const latest = log.store.read("latest");
-    // A joiner replays the past first. Only its own record shows that it has reached the present.
-    const isOther = claim.isVisitor !== true && fitness.isOther(latest) && latest.map(nodeInfos).has(config.id);
+    if (mayWarn && isCaughtUp(latest)) {
+      mayWarn = false;
+      if (recordedApp(latest) === undefined && !fitness.isOther(latest)) outputs.observe?.({ type: "no-application" });
+    }
+    const isOther = claim.isVisitor !== true && fitness.isOther(latest) && isCaughtUp(latest);
     const isNews = isOther && !wasOther;
     wasOther = isOther;
     if (!isNews) return;
     if (log.standing.phase === "joining") throw refusal(latest);
     outputs.observe?.({ type: "application-failed", what: "this node", why: refusal(latest).message });
+  }
+
+  /** A joiner replays the history first. Only its own record shows that it has caught up. */
+  function isCaughtUp(latest: Reader): boolean {
+    return latest.map(nodeInfos).has(config.id);
   }
 
   return { duty, admit, assertMayStart, look };
