@@ -1,9 +1,13 @@
 /** A ledger remembers its application, so a forgotten or wrong one opens nothing. */
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { map, Store, utf8Text } from "@sealane/kv";
 import { soundnessOf } from "@sealane/wire/internal";
-import { expect, test } from "vitest";
-import { ownerOf } from "../src/app/ownership.js";
+import { expect, onTestFinished, test } from "vitest";
+import { isSurelyDefault, ownerOf } from "../src/app/ownership.js";
 import { apiKey, authenticated, defineApp, everyone, migration, recordsApp, write } from "../src/index.js";
+import { startCluster } from "../src/testing.js";
 import { call, copyOf, found, joined, joining, put, refused, resume, sharedByTests, WatchedNode } from "./support.js";
 
 const accounts = map("accounts", { key: utf8Text, value: utf8Text });
@@ -35,7 +39,10 @@ test.each(["new", "resume", "recover"])("%s refuses a forgotten application and 
     ...OTHER_APP,
     message: expect.stringMatching(/belongs to the application "bank", and none was given.*--app records/),
   });
-  await expect(WatchedNode.start({ dataDir, service: { type }, app: shop })).rejects.toMatchObject(OTHER_APP);
+  await expect(WatchedNode.start({ dataDir, service: { type }, app: shop })).rejects.toMatchObject({
+    ...OTHER_APP,
+    message: expect.stringContaining('recorded by mistake, add formerNames: ["bank"]'),
+  });
   await runOnce(dataDir, bank);
 });
 
@@ -50,6 +57,19 @@ test("an application is renamed with `formerNames`", async () => {
   await runOnce(dir, defineApp({ name: "shop", formerNames: ["bank"], endpoints }));
   await expect(resume(dir, { app: bank })).rejects.toMatchObject(OTHER_APP);
   await runOnce(dir, shop);
+});
+
+test("only a cluster for development follows a new name", async () => {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-rename-"));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const start = async (app, development) => {
+    const users = { ada: { apiKey: "k".repeat(32), roles: [] } }; // The vote waits for a commit.
+    await (await startCluster({ dir, nodes: 1, app, development, users, electionTimeoutMs: 100 })).stop();
+  };
+  await start(bank, true);
+  await expect(start(shop, false)).rejects.toMatchObject(OTHER_APP);
+  await start(shop, true);
+  await start(shop, false);
 });
 
 test("the default application with callers is not the default one", async () => {
@@ -106,4 +126,5 @@ test.each([
   const tx = new Store().begin();
   for (const name of names) tx.put(name, new Uint8Array(8), utf8Text.encode("ada"));
   expect(ownerOf(tx, hasPorts)).toBe(owner);
+  expect(isSurelyDefault(tx)).toBe(owner === "records" && !names.includes(USERS));
 });

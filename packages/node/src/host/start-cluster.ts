@@ -14,8 +14,8 @@ import type { RunningNode } from "./running-node.js";
 import { NodeError } from "./shared/errors.js";
 import { freePorts } from "./shared/free-ports.js";
 import { FREE_PORT } from "./shared/stand-ins.js";
-import type { NewService, NodeOptions } from "./start/options.js";
-import { startNode } from "./start-node.js";
+import { type NewService, type NodeOptions, type Settings, settingsOf } from "./start/options.js";
+import { startWith } from "./start-node.js";
 import { vote } from "./vote.js";
 
 export interface ClusterOptions
@@ -68,7 +68,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
   const addresses = new Map<number, Pick<NodeOptions, "node" | "api">>();
   const start = async (index: number, service: NodeOptions["service"]): Promise<RunningNode> => {
     const dataDir = join(dir, `node${index}`);
-    const node = await startNode({ ...TIMING, ...nodeOptions, ...addresses.get(index), dataDir, service });
+    const own = { ...TIMING, ...nodeOptions, ...addresses.get(index), dataDir, service };
+    const node = await startWith(own, clusterSettings(own));
     node.closed.catch(() => {}); // The test learns of it when its calls fail.
     nodes[index] = node;
     return node;
@@ -105,6 +106,13 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     await stop();
     throw cause;
   }
+}
+
+/** While somebody writes an application, its ledger follows each new name. */
+function clusterSettings(options: NodeOptions): Settings {
+  const settings = settingsOf(options);
+  if (options.development !== true || options.app === undefined) return settings;
+  return { ...settings, appClaim: { name: settings.appClaim.name, names: undefined } };
 }
 
 /**

@@ -22,7 +22,7 @@ import { comeBackAsNew } from "./start/come-back.js";
 import { found } from "./start/found.js";
 import { becomeTrusted, join } from "./start/join.js";
 import { checkMembers, checkShareHolders } from "./start/members.js";
-import { type JoinService, type ListenOptions, type NodeOptions, settingsOf } from "./start/options.js";
+import { type JoinService, type ListenOptions, type NodeOptions, type Settings, settingsOf } from "./start/options.js";
 import { recover, restore } from "./start/recover.js";
 import { recoverByShares, restoreByShares } from "./start/recover-by-shares.js";
 import { resume } from "./start/resume.js";
@@ -44,7 +44,11 @@ interface StartedNode extends RunningNode {
  * await node.stop();
  */
 export async function startNode(options: NodeOptions): Promise<StartedNode> {
-  const checked = settingsOf(options);
+  return startWith(options, settingsOf(options));
+}
+
+/** Like `startNode`, but the caller may have changed the settings of these options. */
+export async function startWith(options: NodeOptions, checked: Settings): Promise<StartedNode> {
   await guardProcess(options);
   const settings = { ...checked, suite: await withMlKem(checked.suite) };
   const { attestation } = options;
