@@ -181,7 +181,10 @@ export class Releases implements Duty {
 
   get #ownReport(): NodeRelease {
     const { name, formats } = this.#own;
-    const migrations = this.#config.app.migrations.length;
+    // A visitor only stands in for the application, which has the migrations of the ledger.
+    const migrations = this.#migrator.fitness.claim.isVisitor
+      ? migrationProgress(this.#log.store.read("latest")).done.length
+      : this.#config.app.migrations.length;
     return { release: name, formats, boundTo: this.#boundTo, migrations, ...(!this.#canLead && { canLead: false }) };
   }
 
