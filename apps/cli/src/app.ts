@@ -1,11 +1,12 @@
 /** Reads the application that a module exports, and finds the package that can run it. */
-import { statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { App } from "@sealane/node";
-import { errorCode, errorMessage } from "@sealane/wire";
+import type { DryRun } from "@sealane/node/embedded";
+import { errorCode, errorMessage, fieldsOf } from "@sealane/wire";
 import { CliError } from "./cli-error.js";
 
 /** This name in the place of a file means the application of audit logs. */
@@ -76,6 +77,33 @@ export async function importLike<Entry>(file: string, name: string, own: () => P
   // Both have the same entry points. Their versions may differ, as between two nodes.
   if (theirs === undefined || theirs === find(`@sealane/${name}`, fileURLToPath(import.meta.url))) return own();
   return (await import(pathToFileURL(theirs).href)) as Entry;
+}
+
+/** @throws NodeError `other-app` if the real run would be refused with this `--app`. */
+export async function checkApp(file: string | undefined, dryRun: DryRun): Promise<void> {
+  const own = () => import("@sealane/node/embedded");
+  const library = await (file === undefined ? own() : importLike(file, "node/embedded", own).catch(own));
+  // A release before 0.6.0 runs any application.
+  if (!Object.hasOwn(library, "requireOwnLedger")) return;
+  await library.requireOwnLedger(file === undefined ? undefined : await readApp(file), dryRun);
+}
+
+/** @returns a warning if the application's project has an earlier release than this command. */
+export async function olderProject(file: string | undefined): Promise<string | undefined> {
+  if (file === undefined || moduleOf(file) === undefined) return undefined;
+  const manifest = find(
+    (await prefixOf(file)) === "sealane" ? "sealane/package.json" : "@sealane/node/package.json",
+    file,
+  );
+  if (manifest === undefined) return undefined;
+  const [theirs, own] = [versionIn(manifest), versionIn(new URL("../package.json", import.meta.url))];
+  if (theirs.localeCompare(own, "en", { numeric: true }) >= 0) return undefined;
+  const [project = dirname(manifest)] = manifest.split(/[/\\]node_modules[/\\]/);
+  return `this command is Sealane ${own}, but ${file} runs with Sealane ${theirs} of the project in ${project}. Install ${own} there too.`;
+}
+
+function versionIn(manifest: string | URL): string {
+  return String(fieldsOf(JSON.parse(readFileSync(manifest, "utf8"))).version);
 }
 
 /** A project may have the one package `sealane`, the single packages, or both. */

@@ -1,8 +1,10 @@
-import { mkdtemp, readFile, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
+import { open } from "@sealane/embedded";
+import { defineApp, migration } from "@sealane/node";
 import { expect, onTestFinished, test } from "vitest";
 import { run } from "../src/cli.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
@@ -45,4 +47,55 @@ test("start refuses a forgotten --app, and takes the default application by its 
   expect(await start("--app", fileURLToPath(new URL("hello.js", import.meta.url)))).toEqual({ code: 0, err: "" });
   expect(await start()).toEqual({ code: 1, err: expect.stringContaining("--app records") });
   expect(await start("--app", "records")).toEqual({ code: 0, err: "" });
+});
+
+async function temporaryDir(): Promise<string> {
+  const dir = await mkdtemp(join(tmpdir(), "sealane-app-"));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  return dir;
+}
+
+test("status finds a closed folder healthy whose application has a migration", async () => {
+  const dir = await temporaryDir();
+  const app = defineApp({ name: "shop", endpoints: {}, migrations: [migration("first", () => {})] });
+  await (await open(dir, { app })).close();
+  expect(await command(["status", "--data-dir", dir])).toMatchObject({ code: 0 });
+});
+
+test("a dry run refuses the application that the real run refuses", async () => {
+  const dir = await temporaryDir();
+  const [node, secrets] = [join(dir, "node"), join(dir, "secrets.json")];
+  const hello = fileURLToPath(new URL("hello.js", import.meta.url));
+  const io = new FakeIo();
+  const ended = run(["start", "--data-dir", node, ...ANY_PORT, "--app", hello, "--json"], io);
+  await io.spoken;
+  io.signal("SIGTERM");
+  await ended;
+  const member = ["--encryption-key", join(node, "member0.encryption.private.pem")];
+  expect(await command(["ledger", "recover-secrets", node, ...member, "--out", secrets])).toMatchObject({ code: 0 });
+  const trusting = ["--secrets", secrets, "--service-cert", join(node, "service.pem")];
+  for (const args of [
+    ["recover", "--dry-run", "--data-dir", node],
+    ["restore", node, "--dry-run", "--data-dir", join(dir, "new"), ...trusting],
+  ]) {
+    expect(await command(args)).toMatchObject({ code: 1, err: expect.stringContaining("none was given") });
+    const other = await command([...args, "--app", "sealane/audit/app"]);
+    expect(other).toMatchObject({ code: 1, err: expect.stringContaining("and not to") });
+    for (const app of [hello, "records"]) expect(await command([...args, "--app", app])).toMatchObject({ code: 0 });
+  }
+});
+
+test("start names a project that has an earlier release than the command", async () => {
+  const dir = await temporaryDir();
+  const installed = join(dir, "node_modules", "sealane");
+  await mkdir(installed, { recursive: true });
+  const exports = { "./node": "./node.mjs", "./package.json": "./package.json" };
+  await writeFile(join(installed, "package.json"), JSON.stringify({ version: "0.5.0", exports }));
+  await writeFile(
+    join(installed, "node.mjs"),
+    'export const isOwnApp = () => true, holdsNode = () => false, startNode = () => Promise.reject(new Error("no"));',
+  );
+  await writeFile(join(dir, "app.mjs"), 'export default { name: "shop", routes: [] };');
+  const { err } = await command(["start", "--data-dir", join(dir, "node"), ...ANY_PORT, "--app", join(dir, "app.mjs")]);
+  expect(err).toMatch(/runs with Sealane 0\.5\.0 of the project in \S*sealane-app-\w+\. Install/);
 });

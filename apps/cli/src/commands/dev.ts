@@ -11,7 +11,7 @@ import { fileURLToPath } from "node:url";
 import type { RunningConsole } from "@sealane/console";
 import { errorCode } from "@sealane/wire";
 import type { Command } from "commander";
-import { importLike, readApp } from "../app.js";
+import { importLike, olderProject, readApp } from "../app.js";
 import type { DevService } from "../dev-service.js";
 import { failureLog } from "../failure-log.js";
 import type { Io } from "../io.js";
@@ -61,6 +61,8 @@ export function addDev(program: Command, io: Io): void {
 
 async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: DevOptions): Promise<void> {
   await readApp(file); // a mistake in the path is an error at once
+  const older = await olderProject(file);
+  if (older !== undefined) io.warnLine(`sealane: ${older}`);
   if (dir !== undefined && existsSync(join(dir, `node${nodes}`))) {
     const what = `${dir} holds more nodes than --nodes ${nodes}. They stay in the service but do not run`;
     io.warnLine(`sealane: ${what}, so it may have no quorum. Choose another --dir for a smaller service.`);

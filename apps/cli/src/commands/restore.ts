@@ -6,6 +6,7 @@ import type { RestoreService } from "@sealane/node";
 import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
 import { type Command, Option } from "commander";
+import { checkApp } from "../app.js";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { CliError, usageError } from "../cli-error.js";
 import type { Input } from "../inputs.js";
@@ -74,7 +75,12 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const serviceCertificate = await readServicePem(inputOf(flags, serviceCert));
   const ledgerSecrets = (await readLedgerSecrets(secrets))?.list() ?? [];
   const service = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
-  if (dryRun === true || preview === true) await verifyBackup(service, flags.dataDir);
+  if (dryRun === true || preview === true) {
+    await verifyBackup(service, flags.dataDir);
+    // A folder keeps the application of its backup.
+    if (flags.embedded !== true)
+      await checkApp(flags.app, { files: service.backup, last: service.plan.last.seqno, keys: ledgerSecrets });
+  }
   // The place may be the directory of a node.
   const { knownLoss } = await import("../ledger/recovery-plan.js");
   const lost = flags.attestation === undefined ? await knownLoss(place, service.plan.backedUp) : [];

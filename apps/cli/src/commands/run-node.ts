@@ -5,7 +5,7 @@ import { NODE_DEFAULTS } from "@sealane/node/defaults";
 import { errorCode, parseAddress } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { announce, shareCommand, trustCommand } from "../announce.js";
-import { AUDIT_APP, appFileOf, importLike, RECORDS_APP, readApp } from "../app.js";
+import { AUDIT_APP, appFileOf, importLike, olderProject, RECORDS_APP, readApp } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import { duration, durationText } from "../durations.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
@@ -188,6 +188,8 @@ export async function runNode(
     const resumed = await holdsNode(flags.dataDir, attestation);
     const logger = await makeLogger(io, flags.logLevel ?? "warn", flags.logJson === true);
     const app = flags.app === undefined ? undefined : await readApp(flags.app);
+    const older = await olderProject(flags.app);
+    if (older !== undefined) logger.warn({ event: "older-project" }, older);
     const archives = flags.archive && (await openArchives(flags.archive, attestation !== undefined));
     const monitor = await openMonitor(flags, logger);
     stopping.signal.addEventListener("abort", () => monitor.stop());

@@ -9,6 +9,7 @@ import { holding } from "@sealane/ledger/internal";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { knownCommit, nodeFiles, notedByNode } from "@sealane/operate/internal";
 import { formatTxId, type TxId } from "@sealane/wire";
+import { checkApp } from "../app.js";
 import { CliError } from "../cli-error.js";
 
 export interface RecoveryPlan {
@@ -62,10 +63,11 @@ async function reasonOf({ code, message }: LedgerError, files: LedgerSource): Pr
 }
 
 /**
- * Checks what the node would check before it recovers, as far as that needs no secret.
+ * Checks what the node would check before it recovers. It verifies the ledger without secrets.
  * @throws {CliError} if the ledger is damaged, or has lost committed entries.
+ * @throws NodeError `other-app`.
  */
-export async function checkRecoverable(dataDir: string, isAttested: boolean): Promise<void> {
+export async function checkRecoverable(dataDir: string, isAttested: boolean, app: string | undefined): Promise<void> {
   // The host of an attested node could put anything in the place of `state.json`.
   const commitSeqno = isAttested ? 0 : await notedByNode(dataDir).catch(() => 0);
   const result = await holding(filesOf(dataDir, isAttested), async (held) => {
@@ -78,6 +80,8 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean): Pr
     throw new CliError(
       `the node has noted the commit of entry ${commitSeqno}, but its ledger ends before, or is damaged. ${advice}`,
     );
+  const last = result.lastSigned?.seqno ?? 0;
+  await checkApp(app, { files: filesOf(dataDir, isAttested), last, keys: isAttested ? undefined : dataDir });
 }
 
 /** A recovery reads no archive. */
