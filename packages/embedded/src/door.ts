@@ -9,7 +9,7 @@ import { chmod, mkdir, readdir, readFile, realpath, stat, symlink, unlink, write
 import { connect, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, isAbsolute, join } from "node:path";
-import { requireAccess } from "@sealane/node/embedded";
+import { requireAccess } from "@sealane/node/embedded/internal";
 import { withShortPath } from "@sealane/node/lock";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { VERSION } from "./pipe.js";

@@ -100,7 +100,7 @@ async function foreignKeyIn(folder: string): Promise<Stats | undefined> {
   return found.find((key) => key !== undefined && key.uid !== own && key.uid !== 0);
 }
 
-/** A shared folder of a virtual machine shows one owner for all files, whoever has made them. */
+/** A shared folder of a virtual machine shows one owner for all files, even those of others. */
 async function givesFilesTo(folder: string, uid: number): Promise<boolean> {
   // With the name of a stray file, the folder still looks empty to other processes.
   const path = join(folder, `.#owner.${randomBytes(8).toString("hex")}`);

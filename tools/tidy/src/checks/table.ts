@@ -199,7 +199,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(transport, "src/deprecated/testing.ts", { npm: ["vitest"] }),
   ],
   "packages/node": [
-    ...["embedded", "index", "lock", "testing"].map((entry) => ({
+    ...["embedded", "embedded-internal", "index", "lock", "testing"].map((entry) => ({
       entry: `src/${entry}.ts`,
       workspace: [
         ...PURE_PACKAGES,

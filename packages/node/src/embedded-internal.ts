@@ -1,0 +1,2 @@
+/** Entry point `@sealane/node/embedded/internal`, for sibling packages. It is not promised. */
+export { requireAccess } from "./host/directory/small-files.js";
