@@ -5,7 +5,7 @@ import { createRequire } from "node:module";
 import { dirname, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { App } from "@sealane/node";
-import type { DryRun } from "@sealane/node/embedded";
+import type { DryRun } from "@sealane/node/embedded/internal";
 import { errorCode, errorMessage, fieldsOf } from "@sealane/wire";
 import { CliError } from "./cli-error.js";
 
@@ -81,11 +81,8 @@ export async function importLike<Entry>(file: string, name: string, own: () => P
 
 /** @throws NodeError `other-app` if the real run would be refused with this `--app`. */
 export async function checkApp(file: string | undefined, dryRun: DryRun): Promise<void> {
-  const own = () => import("@sealane/node/embedded");
-  const library = await (file === undefined ? own() : importLike(file, "node/embedded", own).catch(own));
-  // A release before 0.6.0 runs any application.
-  if (!Object.hasOwn(library, "requireOwnLedger")) return;
-  await library.requireOwnLedger(file === undefined ? undefined : await readApp(file), dryRun);
+  const { requireOwnLedger } = await import("@sealane/node/embedded/internal");
+  await requireOwnLedger(file === undefined ? undefined : await readApp(file), dryRun);
 }
 
 /** @returns a warning if the application's project has an earlier release than this command. */
