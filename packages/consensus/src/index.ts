@@ -3,6 +3,7 @@ export type {
   Configuration,
   Durability,
   Entry,
+  Gap,
   HardState,
   Input,
   LeasePromise,

@@ -3,7 +3,7 @@
  * the bytes of entries. Its `Entry` says only what consensus must know, and the owner's own entries
  * may contain more.
  */
-import type { NodeId, Seqno, View } from "@sealane/wire";
+import type { NodeId, Seqno, TxId, View } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
 
 /** One log entry as consensus sees it (docs/spec/consensus.md §5). */
@@ -50,6 +50,22 @@ export interface HardState {
    * restart it refuses them for this long, whatever its options are then. Default 0.
    */
   readonly promisedMs?: number;
+  /**
+   * The owner sets this before a restart, if its disk may have lost durable entries. It must be
+   * durable before the owner cuts its log. The replica ends it with a hard state that has none.
+   */
+  readonly gap?: Gap;
+}
+
+/**
+ * A node may have acknowledged entries that it now lacks (docs/spec/consensus.md §9.11). Their
+ * seqnos have no upper bound. After a second loss, keep the later of each field.
+ */
+export interface Gap {
+  /** The view of the node when it found the loss. No lost entry has a later one. */
+  readonly view: View;
+  /** The last signature that the node knows to have had or to be committed, or 0.0. */
+  readonly had: TxId;
 }
 
 /**

@@ -20,6 +20,7 @@ import { Elections } from "./elections.js";
 import type {
   Configuration,
   Entry,
+  HardState,
   Input,
   LeasePromise,
   Output,
@@ -88,6 +89,11 @@ export class Replica<E extends Entry = Entry> {
 
   get votedFor(): NodeId | undefined {
     return this.#state.votedFor;
+  }
+
+  /** @internal What the last `persist` output with a hard state said, or what was restored. */
+  get hardState(): HardState {
+    return this.#state.hardState;
   }
 
   get role(): Role {

@@ -262,7 +262,7 @@ export class ReplicatedLog {
     this.#give({ type: "flush" }, nowMs);
     this.#changes.store();
     const token = this.#pending.takeHeldToken();
-    if (token !== undefined) this.#outputs.push({ type: "persist", token });
+    if (token !== undefined) this.#persist(token, false);
   }
 
   /** Makes a new ledger secret for the next entry. */
@@ -396,11 +396,7 @@ export class ReplicatedLog {
         }
         this.#pending.takeHeldToken(); // acknowledging this `persist` acknowledges that one too
         this.#changes.store();
-        this.#outputs.push(
-          output.hardState === undefined
-            ? { type: "persist", token: output.token }
-            : { ...output, hardState: { ...output.hardState, commitSeqno: this.replica.commitSeqno } },
-        );
+        this.#persist(output.token, output.hardState !== undefined);
         break;
       case "commit":
         this.#signing.handleCommit(this.replica.commitSeqno, nowMs);
@@ -435,6 +431,17 @@ export class ReplicatedLog {
       default:
         output satisfies never;
     }
+  }
+
+  /**
+   * While a reconfiguration is pending, the host also notes how far the ledger is durable. A node
+   * that lost those entries without knowing it could otherwise lead the previous configuration.
+   */
+  #persist(token: number, hasChanged: boolean): void {
+    const { hardState, commitSeqno, configurations } = this.replica;
+    if (!hasChanged && configurations.length <= 1) this.#outputs.push({ type: "persist", token });
+    // A gap that has ended is named too, so that a host may merge this into what it has stored.
+    else this.#outputs.push({ type: "persist", token, hardState: { ...hardState, gap: hardState.gap, commitSeqno } });
   }
 
   #txIdAt(at: Seqno): TxId {

@@ -1,5 +1,5 @@
 /** Reads back the log of a node that restarts. */
-import { LogReplay, type RestoredState } from "@sealane/consensus";
+import { type Gap, LogReplay, type RestoredState } from "@sealane/consensus";
 import type { Reader } from "@sealane/kv";
 import { LedgerError } from "@sealane/ledger";
 import { errorMessage, type NodeId, parseNodeId, type Seqno, type View } from "@sealane/wire";
@@ -22,6 +22,11 @@ export interface HardState {
   readonly promisedMs?: number;
   /** No release that does not know these formats may start in the node's directory. */
   readonly needs?: Formats;
+  /**
+   * The node may have acknowledged entries that its disk has lost. The host sets it at a start. A
+   * `persist` whose hard state has none ends it.
+   */
+  readonly gap?: Gap | undefined;
 }
 
 export type ReplayKeys = Omit<LogKeys, "ledgerSecrets"> & { readonly ledgerSecrets: readonly KeptSecret[] };
@@ -70,9 +75,9 @@ export class Replay {
 
   /** What a replica has to know to continue. Use this after the last entry. */
   get restoredState(): RestoredState {
-    const { view, votedFor, commitSeqno, promisedMs } = this.hardState;
-    const restored = this.#log.restoredState({ view, votedFor }, commitSeqno);
-    return promisedMs === undefined ? restored : { ...restored, hardState: { ...restored.hardState, promisedMs } };
+    const { view, votedFor, commitSeqno, promisedMs, gap } = this.hardState;
+    const hardState = { view, votedFor, ...(promisedMs !== undefined && { promisedMs }), ...(gap && { gap }) };
+    return this.#log.restoredState(hardState, commitSeqno);
   }
 
   /**
