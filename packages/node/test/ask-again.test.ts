@@ -7,6 +7,7 @@ import { NodeRecord } from "../src/host/directory/node-record.js";
 import { newNodeKeys } from "../src/host/shared/keyring.js";
 import { Problems } from "../src/host/shared/problems.js";
 import { askAgain } from "../src/host/start/join.js";
+import { settingsOf } from "../src/host/start/options.js";
 import { found, sharedByTests, temporaryDir } from "./support.js";
 
 const service = sharedByTests(found);
@@ -22,7 +23,13 @@ async function ask(signal: AbortSignal) {
   const unreachable = { nodeAddress: "127.0.0.1:9", apiAddress: "127.0.0.1:9" };
   const record = new NodeRecord(dataDir, { nodeId: keys.id, node: address, api: address, ...unreachable });
   const done = askAgain(
-    { keys, record, signal, problems: new Problems(), settings: {} },
+    {
+      keys,
+      record,
+      signal,
+      problems: new Problems(),
+      settings: settingsOf({ dataDir: dataDir.path, service: { type: "new" } }),
+    },
     {
       serviceCertificate,
       nodes: [{ ...first, ...unreachable }, first],

@@ -2,9 +2,9 @@
  * Compares the clock of this machine with those of the other nodes. Every answer over HTTPS says
  * what time its sender has, so this needs no messages of its own.
  */
-import { clearTimeout, setTimeout } from "node:timers";
 import { ClockComparisons } from "../core/state/clock-comparisons.js";
 import type { MajorityTime } from "../core/state/ledger-clock.js";
+import { type Clock, systemClock } from "./shared/clock.js";
 
 export interface ClockWatchParts {
   /** The URLs of the other nodes. */
@@ -17,26 +17,26 @@ export interface ClockWatchParts {
   readonly onCompared: (aheadMs: number, majority: MajorityTime) => void;
 }
 
-export function clockWatch({ others, knowsPrimary, ask, onCompared }: ClockWatchParts) {
-  let timer: NodeJS.Timeout | undefined;
+export function clockWatch({ others, knowsPrimary, ask, onCompared }: ClockWatchParts, clock: Clock = systemClock) {
+  let cancel = (): void => {};
   /** The number of comparisons. A newer one replaces one that still runs. */
   let begun = 0;
 
   /** Compares now, and from then on regularly. Without an argument, it forgets earlier results. */
   async function compare(comparisons = new ClockComparisons()): Promise<void> {
-    clearTimeout(timer);
+    cancel();
     const number = ++begun;
     const urls = others();
     const answers = urls.length === 0 ? [] : await Promise.all(urls.map(ask));
     if (number !== begun) return;
     const { aheadMs, majority, againInMs } = comparisons.handleAnswers(answers, knowsPrimary());
-    timer = setTimeout(() => void compare(comparisons), againInMs).unref();
+    cancel = clock.after(againInMs, () => void compare(comparisons));
     if (aheadMs !== undefined) onCompared(aheadMs, majority);
   }
 
   function stop(): void {
     begun++;
-    clearTimeout(timer);
+    cancel();
   }
 
   return { compare, stop };

@@ -21,7 +21,7 @@ import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
 import type { CertificateName, RunningNode } from "./running-node.js";
-import { nowMs } from "./shared/clock.js";
+import type { Clock } from "./shared/clock.js";
 import { deadline } from "./shared/deadline.js";
 import { Deferred } from "./shared/deferred.js";
 import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
@@ -50,7 +50,8 @@ export class LocalNode implements RunningNode {
   readonly #retired = new Deferred<void>();
   readonly #closed = new Deferred<void>();
   readonly #stopping = new AbortController();
-  readonly #startedMs = nowMs();
+  readonly #clock: Clock;
+  readonly #startedMs: number;
   readonly #site: Site;
   readonly #ports: NodePorts;
   readonly #peers: WithPeers | undefined;
@@ -79,6 +80,8 @@ export class LocalNode implements RunningNode {
   private constructor(setup: Setup, ports: NodePorts) {
     const { signal } = this.#stopping;
     const { dataDir, settings, keys, problems } = setup;
+    this.#clock = dataDir.environment.clock;
+    this.#startedMs = this.#clock.nowMs();
     const pages =
       dataDir.attestation === undefined
         ? new NodePages(dataDir, settings.suite, keys.keyPair.privateKey, settings.cacheBytes, problems)
@@ -146,7 +149,7 @@ export class LocalNode implements RunningNode {
   }
 
   state(): NodeState {
-    if (this.#host === undefined) return pendingState(this.nodeId, nowMs() - this.#startedMs);
+    if (this.#host === undefined) return pendingState(this.nodeId, this.#clock.nowMs() - this.#startedMs);
     return this.#stop === undefined ? this.#host.state : { ...this.#host.state, phase: "stopping" };
   }
 
@@ -170,7 +173,7 @@ export class LocalNode implements RunningNode {
     const state = this.state();
     const others = state.nodes.filter((node) => countsForMajorities(node) && node.id !== this.nodeId);
     if (others.length === 0 || !standingOf(state).canCommit) return; // nobody could take over
-    const enough = deadline(this.#site.signal, patienceOf(this.#site.settings.timing));
+    const enough = deadline(this.#site.signal, patienceOf(this.#site.settings.timing), this.#clock);
     await Promise.race([this.#host?.leave(), new Promise((resolve) => enough.addEventListener("abort", resolve))]);
   }
 
@@ -200,7 +203,7 @@ export class LocalNode implements RunningNode {
 
   /** @throws NodeError `storage-failed` if the disk keeps losing pages. */
   #countLoss(): void {
-    this.#lossesMs = [...this.#lossesMs.filter((atMs) => nowMs() - atMs < HOUR_MS), nowMs()];
+    this.#lossesMs = [...this.#lossesMs.filter((atMs) => this.#clock.nowMs() - atMs < HOUR_MS), this.#clock.nowMs()];
     if (this.#lossesMs.length <= REBUILDS_MAX) return;
     const what = `${PAGES_FILE} in ${this.#site.dataDir.path} is damaged again and again: ${this.#site.pages?.lost}`;
     throw new NodeError(
@@ -262,7 +265,7 @@ export class LocalNode implements RunningNode {
     if (unread === undefined) return;
     const { settings, dataDir, problems } = this.#site;
     const files = { suite: settings.suite, dataDir, keyring, ledger };
-    for await (const { what, cause, isOfState } of scrub(files, unread, Math.random, host.stopping)) {
+    for await (const { what, cause, isOfState } of scrub(files, unread, dataDir.environment.random, host.stopping)) {
       if (lacksDescriptors(cause)) {
         problems.failed("open its files to check them", cause);
         return this.#scrubFiles(beginning, host);
@@ -276,7 +279,7 @@ export class LocalNode implements RunningNode {
 
   async #scrubIndexes({ unread, start }: Beginning, host: NodeHost): Promise<void> {
     if (unread?.hasState !== true || start.type !== "resume") return;
-    const map = await scrubIndexes(start.replay.state.store, host.stopping).catch((error: unknown) =>
+    const map = await scrubIndexes(start.replay.state.store, host.stopping, this.#clock).catch((error: unknown) =>
       host.stopping.aborted ? undefined : unlessLostPage(error),
     );
     if (map === undefined || host.stopping.aborted || this.#site.signal.aborted) return;

@@ -5,7 +5,6 @@
  * carries out all outputs in their order.
  */
 
-import { setImmediate } from "node:timers";
 import { pemEncode } from "@sealane/crypto";
 import type { Frame, FrameVerdict } from "@sealane/transport";
 import type { NodeState } from "@sealane/wire/api";
@@ -30,7 +29,7 @@ import { OpenCalls } from "./open-calls.js";
 import { pastEndpoint } from "./past/past-endpoint.js";
 import { PastHost } from "./past/past-host.js";
 import type { NodePorts } from "./ports.js";
-import { nowMs } from "./shared/clock.js";
+import type { Clock } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
 import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
 import type { Beginning, Site } from "./start/beginning.js";
@@ -48,6 +47,7 @@ export class NodeHost {
   /** Called when the node is so far behind that it wants a snapshot. */
   onFarBehind: (wanted: SkipAheadOutput) => void = () => {};
   readonly #site: Site;
+  readonly #clock: Clock;
   readonly #ports: NodePorts;
   readonly #snapshotFiles: Beginning["snapshots"];
   readonly #onFailed: (error: unknown) => void;
@@ -79,6 +79,8 @@ export class NodeHost {
     this.core = core;
     this.#lastState = state;
     this.#site = site;
+    const { clock } = site.dataDir.environment;
+    this.#clock = clock;
     this.#ports = ports;
     this.#snapshotFiles = snapshots;
     this.#onFailed = onFailed;
@@ -88,8 +90,8 @@ export class NodeHost {
     this.#checkpoints = core.checkpoints && pages && new CheckpointKeeper(core.checkpoints, pages, tick);
     // The core may be in the middle of a call.
     if (pages !== undefined) pages.onLoss = () => queueMicrotask(() => this.#fail(pages.lost));
-    this.#ticker = ticker(tick, site.settings.isEmbedded === true);
-    this.#time = timeKeeper({
+    this.#ticker = ticker(clock, tick, site.settings.isEmbedded === true);
+    this.#time = timeKeeper(clock, {
       given: site.settings.clock,
       give: (input) => this.#give(input),
       // A node that resumes knows the others at once, and should hear them before it can lead.
@@ -99,21 +101,27 @@ export class NodeHost {
       ask: async (url) => (await askNetwork(url, this.asker))?.aheadMs,
     });
     ports.setCertificate(keyring);
-    this.#snapshots = snapshotEndpoint(snapshots, core);
-    this.#storage = storageOf(ledger, site.dataDir, "replay" in start ? start.replay.hardState : NOTHING_YET, nowMs, {
+    this.#snapshots = snapshotEndpoint(snapshots, core, clock);
+    this.#storage = storageOf(ledger, site.dataDir, "replay" in start ? start.replay.hardState : NOTHING_YET, {
       onPersisted: (token) => this.handle({ type: "persisted", token }),
       onBound: (formats) => this.handle({ type: "bound", formats }),
-      onSynced: (durationMs) => observer?.({ type: "synced", durationMs, atMs: nowMs() }),
+      onSynced: (durationMs) => observer?.({ type: "synced", durationMs, atMs: this.#clock.nowMs() }),
       onFailed: this.#fail,
     });
     site.dataDir.room.watch((state, freeBytes, lacksDescriptors) => {
-      observer?.({ type: "disk", state, freeBytes, ...(lacksDescriptors && { lacksDescriptors }), atMs: nowMs() });
+      observer?.({
+        type: "disk",
+        state,
+        freeBytes,
+        ...(lacksDescriptors && { lacksDescriptors }),
+        atMs: this.#clock.nowMs(),
+      });
       this.handle({ type: "disk", state });
     });
     this.#time.start();
-    setImmediate(this.#time.compare);
+    clock.soon(this.#time.compare);
     this.#past = new PastHost(site, ledger, this);
-    this.#pastEndpoint = pastEndpoint(this.#past.files, core, site.problems);
+    this.#pastEndpoint = pastEndpoint(this.#past.files, core, site.problems, clock);
     this.#issuers = new Map(app.issuers.map((issuer) => [issuer, issuerFollower(issuer, this, observer)]));
     for (const follower of this.#issuers.values()) follower.follow(this.#stopping.signal).catch(this.#fail);
   }
@@ -122,7 +130,7 @@ export class NodeHost {
   get state(): NodeState {
     if (this.#stopped) return this.#lastState;
     try {
-      this.#lastState = this.core.state(nowMs());
+      this.#lastState = this.core.state(this.#clock.nowMs());
     } catch (error) {
       if (!this.#hasLostPage) throw error;
     }
@@ -147,8 +155,9 @@ export class NodeHost {
   get asker(): Asker {
     const { settings, keys, problems } = this.#site;
     const identity = tlsIdentity(settings.suite, keys, this.#keyring.certificate);
-    const { standIns } = settings;
-    return { serviceCertificate: this.serviceCertificate, identity, signal: this.#stopping.signal, problems, standIns };
+    const { standIns, environment } = settings;
+    const { signal } = this.#stopping;
+    return { serviceCertificate: this.serviceCertificate, identity, signal, problems, standIns, environment };
   }
 
   /** Writes the certificates to `node.json`, and whether the service has removed this node. */
@@ -246,10 +255,10 @@ export class NodeHost {
    */
   #endCore(): boolean {
     try {
-      this.core.handle({ type: "stop" }, nowMs());
-      this.core.handle({ type: "flush" }, nowMs());
+      this.core.handle({ type: "stop" }, this.#clock.nowMs());
+      this.core.handle({ type: "flush" }, this.#clock.nowMs());
       this.#carryOutAll();
-      this.#lastState = this.core.state(nowMs());
+      this.#lastState = this.core.state(this.#clock.nowMs());
       return true;
     } catch (cause) {
       this.#site.problems.failed("answer its open requests while it stops", cause);
@@ -272,7 +281,7 @@ export class NodeHost {
   #scheduleTurn(): void {
     if (this.#turnIsDue || this.#stopped) return;
     this.#turnIsDue = true;
-    setImmediate(() => this.#turn());
+    this.#clock.soon(() => this.#turn());
   }
 
   #turn(): void {
@@ -308,7 +317,7 @@ export class NodeHost {
     switch (output.type) {
       case "append": {
         const seqno = output.entries.at(-1)?.seqno;
-        if (seqno !== undefined) this.#site.settings.observer?.({ type: "appended", seqno, atMs: nowMs() });
+        if (seqno !== undefined) this.#site.settings.observer?.({ type: "appended", seqno, atMs: this.#clock.nowMs() });
         this.#storage.handle(output);
         break;
       }

@@ -22,6 +22,7 @@ import { LocalNode } from "./local-node.js";
 import { isOwnApp } from "./own-app.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { type EncryptionPair, newEncryptionPair } from "./shared/encryption-keys.js";
+import { systemEnvironment } from "./shared/environment.js";
 import { NodeError } from "./shared/errors.js";
 import { type NodeKeys, readService } from "./shared/keyring.js";
 import { Problems } from "./shared/problems.js";
@@ -79,7 +80,8 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
   if (typeof given === "object" && !isOwnApp(given))
     throw new TypeError('"app" must come from `defineApp` of the same copy of Sealane as `open`');
   const observer = options.observer ?? pageWarnings(options.dataDir);
-  const dataDir = new DataDir(options.dataDir, observer, undefined, isTemporary ? unsyncedDisk : undefined);
+  const environment = isTemporary ? { ...systemEnvironment, disk: unsyncedDisk } : systemEnvironment;
+  const dataDir = new DataDir(options.dataDir, observer, undefined, environment);
   // A backup must stay as it is. Other findings may come from a process that founds here right now.
   if (!(await dataDir.holdsNode())) {
     await survey(dataDir).catch((error: unknown) => {

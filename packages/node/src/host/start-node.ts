@@ -1,7 +1,6 @@
 /** Finds out what a directory holds, and starts a node there in one of the ways in `start/`. */
 
 import type { Curve } from "@sealane/crypto";
-import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { type Address, formatAddress } from "@sealane/wire";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
@@ -9,7 +8,7 @@ import { requireMayGrow } from "./directory/growing.js";
 import { type AttestedNode, type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { LocalNode } from "./local-node.js";
 import { endorseOwnHost } from "./own-host.js";
-import { type PortHandlers, Ports } from "./ports.js";
+import { type NodePorts, type PortHandlers, Ports } from "./ports.js";
 import { guardProcess } from "./protected/guard-process.js";
 import type { RunningNode } from "./running-node.js";
 import { NodeError, retiredError } from "./shared/errors.js";
@@ -21,13 +20,15 @@ import type { Site, Starter } from "./start/beginning.js";
 import { comeBackAsNew } from "./start/come-back.js";
 import { found } from "./start/found.js";
 import { becomeTrusted, join } from "./start/join.js";
-import { checkMembers, checkShareHolders } from "./start/members.js";
+import { checkShareHolders, checkThreshold, readMembers } from "./start/members.js";
 import { type JoinService, type ListenOptions, type NodeOptions, type Settings, settingsOf } from "./start/options.js";
 import { recover, restore } from "./start/recover.js";
 import { recoverByShares, restoreByShares } from "./start/recover-by-shares.js";
 import { resume } from "./start/resume.js";
 import { withMlKem } from "./with-ml-kem.js";
 import { withPeers } from "./with-peers.js";
+
+type PortOpener = (...given: Parameters<typeof Ports.open>) => Promise<NodePorts>;
 
 interface StartedNode extends RunningNode {
   /** @deprecated Use `nodeId`. A program does not need the private keys of its node. */
@@ -48,11 +49,16 @@ export async function startNode(options: NodeOptions): Promise<StartedNode> {
 }
 
 /** Like `startNode`, but the caller may have changed the settings of these options. */
-export async function startWith(options: NodeOptions, checked: Settings): Promise<StartedNode> {
+export async function startWith(
+  options: NodeOptions,
+  checked: Settings,
+  open: PortOpener = Ports.open,
+): Promise<StartedNode> {
   await guardProcess(options);
   const settings = { ...checked, suite: await withMlKem(checked.suite) };
   const { attestation } = options;
-  const dataDir = new DataDir(options.dataDir, settings.observer, attestation && formatOf(attestation));
+  const { observer, environment } = settings;
+  const dataDir = new DataDir(options.dataDir, observer, attestation && formatOf(attestation), environment);
   await planFor(dataDir, options.service); // It checks before anything is made in the directory.
   await dataDir.claim();
   try {
@@ -63,7 +69,7 @@ export async function startWith(options: NodeOptions, checked: Settings): Promis
     const own = held?.type === "node" ? held : undefined;
     const keys = attestation
       ? await attestedKeys(attestation, curve)
-      : (own?.keys ?? newNodeKeys(suite, wrapping, curve));
+      : (own?.keys ?? newNodeKeys(environment.suite, environment.wrapping, curve));
     // Recovering makes a new identity, so the node has no valid certificate yet.
     const isRecovery = options.service.type === "recover" || options.service.type === "restore";
     const listening = {
@@ -72,11 +78,12 @@ export async function startWith(options: NodeOptions, checked: Settings): Promis
       keyring: isRecovery ? undefined : own?.keyring,
       awaitsShares: isRecovery && attestation !== undefined,
     };
-    const setup = { settings, dataDir, keys, problems: new Problems(settings.observer), desk: new ShareDesk() };
+    const problems = new Problems(observer, environment.clock.nowMs);
+    const setup = { settings, dataDir, keys, problems, desk: new ShareDesk() };
     let api: PortHandlers | undefined;
-    const openPorts = (handlers: PortHandlers): Promise<Ports> => {
+    const openPorts = (handlers: PortHandlers): Promise<NodePorts> => {
       api = handlers;
-      return Ports.open(setup, listening, handlers);
+      return open(setup, listening, handlers);
     };
     const node = await LocalNode.start({ ...setup, peers: withPeers }, openPorts, async (site) => {
       const begun = await way(site);
@@ -97,7 +104,11 @@ export async function startWith(options: NodeOptions, checked: Settings): Promis
  * @param attestation - Give it in the process of an attested node, which must follow no link there.
  */
 export async function holdsNode(path: string, attestation?: AttestationOptions): Promise<boolean> {
-  const dataDir = new DataDir(path, undefined, attestation && formatOf(attestation));
+  return isUsed(new DataDir(path, undefined, attestation && formatOf(attestation)));
+}
+
+/** Like `holdsNode`. */
+export async function isUsed(dataDir: DataDir): Promise<boolean> {
   if (!(await dataDir.holdsNode())) return false;
   const held = await survey(dataDir).catch(() => undefined); // `startNode` says what is wrong.
   return held?.type !== "unused";
@@ -120,6 +131,7 @@ interface Plan {
  */
 async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promise<Plan> {
   const { path } = dataDir;
+  const { suite } = dataDir.environment;
   const held = await survey(dataDir);
   if (held.type === "node" || held.type === "attested") checkAttestation(dataDir, held.file.attestation);
   if (service.type === "restore") {
@@ -148,7 +160,7 @@ async function planFor(dataDir: DataDir, service: NodeOptions["service"]): Promi
   if (service.type !== "new") {
     throw new NodeError("data-dir-empty", `There is no node in ${path}. Start a new service, or join one.`);
   }
-  checkMembers(service.members ?? [], service.recoveryThreshold);
+  checkThreshold(readMembers(service.members ?? [], dataDir.environment), service.recoveryThreshold);
   if (dataDir.attestation !== undefined) checkShareHolders(service.members ?? []);
   return { way: (site) => found(site, service), curve: service.curve };
 }
@@ -174,7 +186,7 @@ async function comeBack(
   const { file } = held;
   const { joinUrl: url, serviceCertificate } = file;
   const given = service.type === "join" ? service : undefined;
-  if (given !== undefined && held.type === "node" && mayAsk(held, given)) return join(site, given, false);
+  if (given !== undefined && held.type === "node" && mayAsk(site, held, given)) return join(site, given, false);
   if (file.retired) throw retiredError(file.nodeId);
   const keyring = held.type === "node" ? held.keyring : undefined;
   const wasTrustedAsAttested = held.type === "attested" && url === undefined;
@@ -207,7 +219,11 @@ async function comeBack(
 }
 
 /** A node that was never trusted may ask at another address, and even another service. */
-function mayAsk({ file, hasSecrets, serviceIds }: HeldNode, { serviceCertificate }: JoinService): boolean {
+function mayAsk(
+  { settings: { suite } }: Site,
+  { file, hasSecrets, serviceIds }: HeldNode,
+  { serviceCertificate }: JoinService,
+): boolean {
   return file.certificate === undefined && (!hasSecrets || readService(suite, serviceCertificate).id === serviceIds[0]);
 }
 

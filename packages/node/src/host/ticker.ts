@@ -1,13 +1,12 @@
 /** Makes sure that the core gets a tick when it wants one. */
-import { clearTimeout, setImmediate, setTimeout } from "node:timers";
-import { nowMs } from "./shared/clock.js";
+import type { Clock } from "./shared/clock.js";
 
 /** Node.js fires a timer at once if its delay is too long. The core never needs more than this. */
 const TIMER_MS_MAX = 60_000;
 
 /** @param isBackground - The process may end while it waits. */
-export function ticker(tick: () => void, isBackground: boolean) {
-  let timer: NodeJS.Timeout | undefined;
+export function ticker(clock: Clock, tick: () => void, isBackground: boolean) {
+  let cancel = (): void => {};
   /** When the timer fires; `Infinity` if it is not set. */
   let firesMs = Number.POSITIVE_INFINITY;
   let dueMs = Number.POSITIVE_INFINITY;
@@ -18,19 +17,20 @@ export function ticker(tick: () => void, isBackground: boolean) {
    */
   function waitUntil(untilMs: number): void {
     dueMs = untilMs;
-    const timerMs = nowMs();
+    const timerMs = clock.nowMs();
     // A timer would wait for 1 ms at least.
-    if (dueMs <= timerMs) setImmediate(tick);
+    if (dueMs <= timerMs) clock.soon(tick);
     if (dueMs <= timerMs || firesMs <= dueMs) return;
-    clearTimeout(timer);
+    cancel();
     const delayMs = Math.min(dueMs - timerMs, TIMER_MS_MAX);
     firesMs = timerMs + delayMs;
-    timer = setTimeout(() => {
-      firesMs = Number.POSITIVE_INFINITY;
-      waitUntil(dueMs);
-    }, delayMs);
-    if (isBackground) timer.unref();
+    cancel = clock.after(delayMs, fire, !isBackground);
   }
 
-  return { waitUntil, stop: (): void => clearTimeout(timer) };
+  function fire(): void {
+    firesMs = Number.POSITIVE_INFINITY;
+    waitUntil(dueMs);
+  }
+
+  return { waitUntil, stop: (): void => cancel() };
 }

@@ -4,7 +4,7 @@
  */
 import type { NodeCore } from "../core/node-core.js";
 import { type ClockWatchParts, clockWatch } from "./clock-watch.js";
-import { nowMs, sleepMeter, timeOfDayMs } from "./shared/clock.js";
+import { type Clock, sleepMeter } from "./shared/clock.js";
 
 /** The core learns the time of day again when somebody has changed it by this many ms. */
 const CLOCK_STEP_MS = 1_000;
@@ -18,20 +18,18 @@ export interface TimeKeeperParts extends Omit<ClockWatchParts, "onCompared"> {
   readonly give: (input: (core: NodeCore, timerMs: number) => void) => void;
 }
 
-export function timeKeeper({ given, mayCompare, give, ...asking }: TimeKeeperParts) {
+export function timeKeeper(clock: Clock, { given, mayCompare, give, ...asking }: TimeKeeperParts) {
   /** The time of day minus the clock for timers, as the core knows it. At first they are equal. */
   let offsetMs = 0;
   const sleptMs = sleepMeter();
-  const watch = clockWatch({
-    ...asking,
-    onCompared(aheadMs, majority) {
-      const comparedMs = offsetMs;
-      // The result says nothing about a clock that was set meanwhile.
-      give((core, timerMs) => {
-        if (offsetMs === comparedMs) core.handle({ type: "clock-compared", aheadMs, majority }, timerMs);
-      });
-    },
-  });
+  const onCompared: ClockWatchParts["onCompared"] = (aheadMs, majority) => {
+    const comparedMs = offsetMs;
+    // The result says nothing about a clock that was set meanwhile.
+    give((core, timerMs) => {
+      if (offsetMs === comparedMs) core.handle({ type: "clock-compared", aheadMs, majority }, timerMs);
+    });
+  };
+  const watch = clockWatch({ ...asking, onCompared }, clock);
 
   /** The core trusts a host that never says that it compares clocks. */
   function start(): void {
@@ -45,8 +43,8 @@ export function timeKeeper({ given, mayCompare, give, ...asking }: TimeKeeperPar
 
   /** @returns the time for the next input of the core. */
   function now(core: NodeCore): number {
-    const timerMs = nowMs();
-    const wallMs = (given ?? timeOfDayMs)();
+    const timerMs = clock.nowMs();
+    const wallMs = (given ?? clock.timeOfDayMs)();
     if (given !== undefined) core.handle({ type: "clock", wallMs }, timerMs);
     else if (Math.abs(wallMs - timerMs - offsetMs) >= CLOCK_STEP_MS) {
       offsetMs = wallMs - timerMs;

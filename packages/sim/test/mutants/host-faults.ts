@@ -26,8 +26,8 @@ export const HOST_FAULTS: readonly Fault[] = [
   ),
   fault("follows links", "an attested node follows a link in its directory", [
     DATA_DIR,
-    "this.attestation === undefined ? nodeDisk : confinedDisk(folder)",
-    "nodeDisk",
+    "this.attestation === undefined ? this.environment.disk : confinedDisk(folder)",
+    "this.environment.disk",
   ]),
   fault(
     "sends any file",

@@ -10,7 +10,7 @@ import type { Answer } from "../../base/request.js";
 import { parseTarget } from "../../base/routing.js";
 import type { NodeCore } from "../../core/node-core.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
-import { nowMs } from "../shared/clock.js";
+import { type Clock, systemClock } from "../shared/clock.js";
 import type { ApiRequest, FileAnswer } from "./api-server.js";
 import { SendingPlaces, sendingTimeoutMs } from "./sending-places.js";
 
@@ -21,7 +21,7 @@ const Range = /^bytes=([0-9]{1,15})-([0-9]{1,15})?$/;
 type Store = Pick<SnapshotStore, "newestName" | "size" | "pieces">;
 type Core = Pick<NodeCore, "snapshotSender"> & { readonly serviceSince: number };
 
-export function snapshotEndpoint(store: Store, core: Core) {
+export function snapshotEndpoint(store: Store, core: Core, clock: Clock = systemClock) {
   const places = new SendingPlaces();
 
   /** @throws RequestError `not-found`, `method-not-allowed`, `malformed`, `overloaded`. */
@@ -58,7 +58,7 @@ export function snapshotEndpoint(store: Store, core: Core) {
       return { status: 416, body: utf8("{}"), headers: { "content-range": `bytes */${size}` } };
     }
     const { from, bytes } = part ?? { from: 0, bytes: size };
-    const place = places.take(remoteNetwork(remoteAddress ?? ""), isKnown, nowMs());
+    const place = places.take(remoteNetwork(remoteAddress ?? ""), isKnown, clock.nowMs());
     if (place === undefined) {
       throw new RequestError(
         "overloaded",

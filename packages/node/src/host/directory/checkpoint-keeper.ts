@@ -1,6 +1,5 @@
 /** Syncs the page file when the core's checkpoints ask for it. No write waits for that. */
 import type { Checkpoints } from "../../core/state/checkpoints.js";
-import { nowMs } from "../shared/clock.js";
 import type { NodePages } from "./page-storage.js";
 
 /** How often the keeper looks whether a slow disk has the entries of a checkpoint, in ms. */
@@ -17,13 +16,14 @@ export class CheckpointKeeper {
   /** The ledger must be durable up to here before the next sync. */
   #wanted: number | undefined;
   #syncing: Promise<void> | undefined;
-  #overdueMs = nowMs() + REPLAY_MS_MIN;
+  #overdueMs: number;
 
   /** @param onSynced - Must bring another turn. */
   constructor(checkpoints: Checkpoints, pages: NodePages, onSynced: () => void = () => {}) {
     this.#checkpoints = checkpoints;
     this.#pages = pages;
     this.#onSynced = onSynced;
+    this.#overdueMs = pages.clock.nowMs() + REPLAY_MS_MIN;
   }
 
   /**
@@ -40,11 +40,12 @@ export class CheckpointKeeper {
 
   /** Whether a replay should call `finish`, so that a stop would not lose its work. */
   get isOverdue(): boolean {
-    return this.#checkpoints.isWorthwhile && nowMs() >= this.#overdueMs;
+    return this.#checkpoints.isWorthwhile && this.#pages.clock.nowMs() >= this.#overdueMs;
   }
 
   /** Writes a checkpoint now, if that is worthwhile. The disk must have all committed entries. */
   async finish(): Promise<void> {
+    const { nowMs } = this.#pages.clock;
     const beganMs = nowMs();
     for (;;) {
       await this.settled();

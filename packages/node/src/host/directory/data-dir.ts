@@ -29,13 +29,14 @@
 import { join, resolve } from "node:path";
 import type { QuoteFormat } from "@sealane/attestation/policy";
 import type { BackupPlace } from "@sealane/ledger/backup";
-import { backupDirectory, confinedDisk, type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
+import { backupDirectory, confinedDisk, type LocalDisk, unlessMissing } from "@sealane/ledger/files";
 import { ownerProblem } from "@sealane/ledger/files/internal";
 import { errorCode, type View } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { assertKnown } from "../../core/state/formats.js";
 import type { HardState } from "../../core/state/replay.js";
 import { NOTHING_YET } from "../../core/state/restart.js";
+import { type Environment, systemEnvironment } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
@@ -56,6 +57,7 @@ const OF_THE_LOCK = /^(occupant|lock\.)/;
 
 export class DataDir {
   readonly path: string;
+  readonly environment: Environment;
   readonly disk: LocalDisk;
   /** Undefined if the node is attested. */
   readonly keyFiles: KeyFiles | undefined;
@@ -74,13 +76,19 @@ export class DataDir {
   /** What this process last wrote to `state.json`. */
   #written: HardState | undefined;
 
-  constructor(path: string, observer?: (event: NodeEvent) => void, attestation?: QuoteFormat, disk?: LocalDisk) {
+  constructor(
+    path: string,
+    observer?: (event: NodeEvent) => void,
+    attestation?: QuoteFormat,
+    environment = systemEnvironment,
+  ) {
+    this.environment = environment;
     this.observer = observer;
     this.attestation = attestation;
-    this.#problems = new Problems(observer);
+    this.#problems = new Problems(observer, environment.clock.nowMs);
     this.path = path;
-    this.disk = disk ?? this.diskFor(path);
-    this.room = new Room(path, this.#problems);
+    this.disk = this.diskFor(path);
+    this.room = new Room(path, this.#problems, environment);
     this.#files = new SmallFiles(path, this.disk, (write) =>
       this.room.use(async () => {
         await this.#occupancy?.check();
@@ -89,7 +97,7 @@ export class DataDir {
     );
     this.behind = new BehindFile(path, this.disk, this.#files, () => this.checkLately());
     this.damage = new KnownDamage(this, this.#problems);
-    this.keyFiles = attestation === undefined ? new KeyFiles(this.#files) : undefined;
+    this.keyFiles = attestation === undefined ? new KeyFiles(this.#files, environment.suite) : undefined;
   }
 
   /** Whether nobody opens this directory after a power cut. */
@@ -112,12 +120,12 @@ export class DataDir {
 
   /** The disk through which this node reaches a folder, such as an archive. */
   diskFor(folder: string): LocalDisk {
-    return this.attestation === undefined ? nodeDisk : confinedDisk(folder);
+    return this.attestation === undefined ? this.environment.disk : confinedDisk(folder);
   }
 
   /** @throws LedgerError `storage-failed`. */
   openSnapshots(): Promise<SnapshotStore> {
-    return SnapshotStore.open(this.snapshotsPath, this.disk, this.#problems);
+    return SnapshotStore.open(this.snapshotsPath, this.disk, this.#problems, this.environment);
   }
 
   /**
@@ -125,6 +133,7 @@ export class DataDir {
    * @throws NodeError `data-dir-in-use`, `data-dir-damaged`.
    */
   async claim(): Promise<void> {
+    if (!this.environment.isShared) return this.disk.makeDirectory(this.ledgerPath);
     const problem = this.keyFiles && (await ownerProblem(this.path));
     if (problem !== undefined) throw new NodeError("data-dir-damaged", problem);
     try {

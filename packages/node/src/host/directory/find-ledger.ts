@@ -12,7 +12,6 @@ import {
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
 import type { Replay } from "../../core/state/replay.js";
-import { nowMs } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 import { diskWith } from "./room.js";
@@ -65,11 +64,12 @@ export async function findLedger(
  */
 async function keepOpenChunk(dataDir: DataDir, lastSeqno: number): Promise<void> {
   const disk = diskWith(dataDir);
+  const { nowMs, timeOfDayMs } = dataDir.environment.clock;
   const files = await ledgerDirectory(dataDir.ledgerPath, disk).files();
   const file = files.findLast(({ name }) => /^ledger_\d+$/.test(name));
   if (file === undefined) return;
   const path = join(dataDir.ledgerPath, file.name);
-  const copy = `${path}.${Date.now()}.ignored`;
+  const copy = `${path}.${timeOfDayMs()}.ignored`;
   await writeAtomically(copy, piecesOf(file), { disk, draft: `${path}.draft.ignored` }).catch((cause: unknown) => {
     throw cannotUse(copy, "written", cause);
   });

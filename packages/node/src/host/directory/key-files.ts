@@ -2,7 +2,7 @@
  * The files with private keys in a node's directory. Only this class reads and writes them, and an
  * attested node has no instance of it.
  */
-import { nativeSuite } from "@sealane/crypto/native";
+import type { CryptoSuite } from "@sealane/crypto";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { PrivateFile } from "./node-files.js";
@@ -14,8 +14,10 @@ const PRIVATE_MODE = 0o600;
 
 export class KeyFiles {
   readonly #files: SmallFiles;
+  readonly #suite: CryptoSuite;
 
-  constructor(files: SmallFiles) {
+  constructor(files: SmallFiles, suite: CryptoSuite) {
+    this.#suite = suite;
     this.#files = files;
   }
 
@@ -28,7 +30,7 @@ export class KeyFiles {
   }
 
   writeKeys(keys: NodeKeys, keyring?: Keyring): Promise<void> {
-    return this.writePrivate(privateFile(nativeSuite, keys, keyring));
+    return this.writePrivate(privateFile(this.#suite, keys, keyring));
   }
 
   async writeLedgerSecrets(secrets: readonly KeptSecret[]): Promise<void> {

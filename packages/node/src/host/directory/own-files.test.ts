@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { nodeDisk, openLedger } from "@sealane/ledger/files";
 import { expect, onTestFinished, test } from "vitest";
+import { systemEnvironment } from "../shared/environment.js";
 import { OwnFiles } from "./own-files.js";
 
 const CHUNK_ENDS_AFTER = 1;
@@ -19,7 +20,10 @@ async function withoutTwoChunks() {
   storage.append([1, 2, 3].map((seqno) => ({ ...entry, seqno })));
   storage.commit(3);
   await storage.flush();
-  const own = new OwnFiles({ path, ledgerPath, snapshotsPath, disk: nodeDisk }, storage);
+  const own = new OwnFiles(
+    { path, ledgerPath, snapshotsPath, disk: nodeDisk, environment: systemEnvironment },
+    storage,
+  );
   await own.check();
   for (const { path } of storage.filesAfter(0).slice(0, 2)) rmSync(path);
   await storage.forgetArchived();

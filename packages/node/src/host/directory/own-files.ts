@@ -6,10 +6,10 @@
  * A copy that overwrites a file keeps its inode, and a copy of the present file has its size. So
  * both count.
  */
-import { type Stats, statSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
+import type { FileStatus } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 import { PRIVATE_FILE } from "./key-files.js";
@@ -71,7 +71,7 @@ export class OwnFiles {
   glance(): void {
     if (this.#dataDir.attestation) return;
     for (const last of this.#ledger.filesAfter(Number.POSITIVE_INFINITY))
-      this.#require(last, statSync(last.path, { throwIfNoEntry: false }));
+      this.#require(last, this.#statusNow(last.path));
   }
 
   /**
@@ -92,7 +92,10 @@ export class OwnFiles {
     this.#keysMark = undefined;
   }
 
-  #require({ path, bytes }: { readonly path: string; readonly bytes: number }, found: Stats | undefined): Stats {
+  #require(
+    { path, bytes }: { readonly path: string; readonly bytes: number },
+    found: FileStatus | undefined,
+  ): FileStatus {
     if (found === undefined) this.#fail(path, "removed");
     if (path === this.#open?.path && found.ino !== this.#open.ino) this.#fail(path, "replaced");
     return found.size === bytes ? found : this.#fail(path, "replaced or changed");
@@ -133,9 +136,13 @@ export class OwnFiles {
   }
 
   /** A way through the thread pool would take longer than the call itself, on each write. */
-  #status(path: string): Stats | undefined | Promise<Stats | undefined> {
+  #status(path: string): FileStatus | undefined | Promise<FileStatus | undefined> {
     const { attestation, disk } = this.#dataDir;
-    return attestation ? disk.status(path).catch(unlessMissing) : statSync(path, { throwIfNoEntry: false });
+    return attestation ? disk.status(path).catch(unlessMissing) : this.#statusNow(path);
+  }
+
+  #statusNow(path: string): FileStatus | undefined {
+    return this.#dataDir.environment.blockingDisk.statSync(path, { throwIfNoEntry: false });
   }
 
   #fail(file: string, how: string): never {
@@ -146,6 +153,6 @@ export class OwnFiles {
   }
 }
 
-function markOf(found: Stats | undefined): string {
+function markOf(found: FileStatus | undefined): string {
   return found === undefined ? "" : `${found.ino} ${found.size} ${found.mtimeMs}`;
 }

@@ -1,7 +1,6 @@
 /** Slows work in the background down, so that a node hardly notices it. */
-import { performance } from "node:perf_hooks";
-import { setTimeout as delay } from "node:timers/promises";
 import { errorCode } from "@sealane/wire";
+import { type Clock, pause, systemClock } from "../shared/clock.js";
 
 /** A node that starts has more urgent work, and a short program has ended by then. */
 const FIRST_PAUSE_MS = 1_000;
@@ -14,15 +13,15 @@ const ATTEMPTS_MAX = 60;
 export type Paced = <T>(read: () => Promise<T>) => Promise<T>;
 
 /** Its pauses keep no process alive, and throw after an abort. */
-export function pacer(signal: AbortSignal): Paced {
+export function pacer(signal: AbortSignal, clock: Clock = systemClock): Paced {
   let resumedMs: number | undefined;
   return async (read) => {
     for (let attempt = 1; ; attempt++) {
-      const pauseMs = resumedMs === undefined ? FIRST_PAUSE_MS : PAUSE_FACTOR * (performance.now() - resumedMs);
-      await delay(Math.min(pauseMs, FIRST_PAUSE_MS), undefined, { signal, ref: false });
+      const pauseMs = resumedMs === undefined ? FIRST_PAUSE_MS : PAUSE_FACTOR * (clock.fineMs() - resumedMs);
+      await pause(clock, Math.min(pauseMs, FIRST_PAUSE_MS), signal, false);
       try {
         const result = await read();
-        resumedMs = performance.now();
+        resumedMs = clock.fineMs();
         return result;
       } catch (error) {
         if (!lacksDescriptors(error) || attempt === ATTEMPTS_MAX) throw error;

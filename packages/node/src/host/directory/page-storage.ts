@@ -8,13 +8,14 @@
  * A file that has to be built again stays as `pages.cache.old` until that has worked. If the ledger
  * is damaged too, that file has the only copy of some values.
  */
-import * as fs from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { CryptoSuite, PrivateKey } from "@sealane/crypto";
 import { LostPageError, PageFile, PageKeys, type PageStorage } from "@sealane/kv/internal";
 import type { LedgerSecret } from "@sealane/ledger";
 import { concatBytes, errorCode, utf8 } from "@sealane/wire";
+import type { Clock } from "../shared/clock.js";
+import type { BlockingDisk } from "../shared/environment.js";
 import type { Problems } from "../shared/problems.js";
 import type { DataDir } from "./data-dir.js";
 import { reserveOf } from "./room.js";
@@ -33,10 +34,12 @@ const BUFFER_BYTES = 16 * 1024;
 
 export class NodePages implements PageStorage {
   readonly cacheBytes: number;
+  readonly clock: Clock;
   readonly randomBytes: PageStorage["randomBytes"];
   /** Why the store cannot go on, until `discardFrom(0)`. */
   lost: string | undefined;
   onLoss: () => void = () => {};
+  readonly #fs: BlockingDisk;
   readonly #suite: CryptoSuite;
   readonly #nodeKey: PrivateKey;
   readonly #file: PageFile;
@@ -58,6 +61,7 @@ export class NodePages implements PageStorage {
 
   constructor(dataDir: DataDir, suite: CryptoSuite, nodeKey: PrivateKey, cacheBytes: number, problems: Problems) {
     this.#dataDir = dataDir;
+    ({ blockingDisk: this.#fs, clock: this.clock } = dataDir.environment);
     this.#path = join(dataDir.path, PAGES_FILE);
     this.#oldPath = join(dataDir.path, OLD_FILE);
     this.#problems = problems;
@@ -96,7 +100,7 @@ export class NodePages implements PageStorage {
     const descriptor = this.#isDiscarded ? undefined : this.#openExisting();
     let filled = 0;
     for (let count = 1; descriptor !== undefined && count > 0 && filled < length; filled += count)
-      count = fs.readSync(descriptor, bytes, filled, length - filled, position + filled);
+      count = this.#fs.readSync(descriptor, bytes, filled, length - filled, position + filled);
     return bytes.subarray(0, filled);
   }
 
@@ -107,7 +111,7 @@ export class NodePages implements PageStorage {
       if (this.#isDiscarded) this.#setAside();
       if (position + length > this.#allowedBytes) this.#requireRoom(position + length);
       const descriptor = this.#openExisting() ?? this.#create();
-      if (fs.writevSync(descriptor, parts, position) < length) throw noRoom("the disk has taken only a part");
+      if (this.#fs.writevSync(descriptor, parts, position) < length) throw noRoom("the disk has taken only a part");
       return true;
     } catch (cause) {
       // Without that room, the whole state would have to fit into the memory.
@@ -123,10 +127,10 @@ export class NodePages implements PageStorage {
       this.lost = undefined;
     } else if (this.#descriptor !== undefined && !this.#isTaken) {
       try {
-        const { size } = fs.fstatSync(this.#descriptor);
+        const { size } = this.#fs.fstatSync(this.#descriptor);
         if (size < 1.25 * position + GROWTH_BYTES) return;
         this.#allowedBytes = Math.max(position, size - SHRINK_BYTES_MAX);
-        fs.ftruncateSync(this.#descriptor, this.#allowedBytes);
+        this.#fs.ftruncateSync(this.#descriptor, this.#allowedBytes);
       } catch (cause) {
         this.#problems.failed(`shorten ${PAGES_FILE}`, cause);
       }
@@ -148,7 +152,7 @@ export class NodePages implements PageStorage {
   async sync(): Promise<boolean> {
     try {
       if (this.#descriptor === undefined || this.#dataDir.isTemporary) return true;
-      await promisify(fs.fdatasync)(this.#descriptor);
+      await promisify(this.#fs.fdatasync)(this.#descriptor);
       if (this.#isNew) await this.#dataDir.disk.syncDirectory(this.#dataDir.path);
       this.#isNew = false;
       this.#problems.worked(WRITE);
@@ -166,14 +170,14 @@ export class NodePages implements PageStorage {
     this.#isClosed = true;
     const descriptor = this.#descriptor;
     this.#descriptor = undefined;
-    if (descriptor !== undefined) fs.close(descriptor, () => {}); // All that counts has been synced.
+    if (descriptor !== undefined) this.#fs.close(descriptor, () => {}); // All that counts has been synced.
   }
 
   #openExisting(): number | undefined {
     if (this.#isClosed) throw new Error("the node has stopped");
     try {
-      this.#descriptor ??= fs.openSync(this.#path, "r+");
-      this.#allowedBytes ||= fs.fstatSync(this.#descriptor).size;
+      this.#descriptor ??= this.#fs.openSync(this.#path, "r+");
+      this.#allowedBytes ||= this.#fs.fstatSync(this.#descriptor).size;
     } catch (error) {
       if (errorCode(error) !== "ENOENT") throw error;
     }
@@ -181,7 +185,7 @@ export class NodePages implements PageStorage {
   }
 
   #create(): number {
-    this.#descriptor = fs.openSync(this.#path, "wx+", 0o600);
+    this.#descriptor = this.#fs.openSync(this.#path, "wx+", 0o600);
     this.#isNew = true;
     return this.#descriptor;
   }
@@ -195,21 +199,21 @@ export class NodePages implements PageStorage {
   }
 
   #setAside(): void {
-    if (this.#descriptor !== undefined) fs.closeSync(this.#descriptor);
+    if (this.#descriptor !== undefined) this.#fs.closeSync(this.#descriptor);
     this.#descriptor = undefined;
     this.#allowedBytes = 0;
-    const isFile = fs.statSync(this.#path, { throwIfNoEntry: false })?.isFile() === true;
+    const isFile = this.#fs.statSync(this.#path, { throwIfNoEntry: false })?.isFile() === true;
     // Beside an old file, this one is only the beginning of its replacement.
-    if (isFile && !fs.existsSync(this.#oldPath)) fs.renameSync(this.#path, this.#oldPath);
-    else fs.rmSync(this.#path, { force: true });
+    if (isFile && !this.#fs.existsSync(this.#oldPath)) this.#fs.renameSync(this.#path, this.#oldPath);
+    else this.#fs.rmSync(this.#path, { force: true });
     this.#isDiscarded = false;
   }
 
   /** @returns whether it has removed a file. */
   #removeOld(): boolean {
-    if (this.#isTaken || !fs.existsSync(this.#oldPath)) return false;
+    if (this.#isTaken || !this.#fs.existsSync(this.#oldPath)) return false;
     try {
-      fs.rmSync(this.#oldPath);
+      this.#fs.rmSync(this.#oldPath);
       return true;
     } catch (cause) {
       this.#problems.failed(`remove ${OLD_FILE}`, cause);
@@ -219,7 +223,7 @@ export class NodePages implements PageStorage {
 
   /** The reserve of the disk belongs to the ledger. */
   #requireRoom(end: number): void {
-    const { bavail, blocks, bsize } = roomAt(this.#dataDir.path);
+    const { bavail, blocks, bsize } = roomAt(this.#fs, this.#dataDir.path);
     const space = { freeBytes: bavail * bsize, sizeBytes: blocks * bsize };
     if (space.freeBytes < reserveOf(space)) throw noRoom("the disk is nearly full");
     this.#allowedBytes = end + GROWTH_BYTES;
@@ -237,7 +241,7 @@ function noRoom(message: string): Error {
 }
 
 /** A disk that cannot be measured counts as empty. `Room` tells the operator. */
-function roomAt(path: string): { bavail: number; blocks: number; bsize: number } {
+function roomAt(fs: BlockingDisk, path: string): { bavail: number; blocks: number; bsize: number } {
   try {
     return fs.statfsSync(path);
   } catch {

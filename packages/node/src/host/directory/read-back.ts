@@ -2,7 +2,6 @@
  * Reads the files of a node that restarts. The core decides how it continues (`Restart`). Nothing
  * is repaired or removed until it has accepted all of them. Only the page file may change before.
  */
-import { setImmediate } from "node:timers/promises";
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
@@ -15,7 +14,7 @@ import { decodeCarried } from "../../core/state/carried.js";
 import { type HardState, Replay, type ReplayKeys } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
-import { nowMs } from "../shared/clock.js";
+import { nextTurn } from "../shared/clock.js";
 import { asNodeError, NodeError } from "../shared/errors.js";
 import { type NodeKeys, type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
@@ -68,6 +67,7 @@ export interface Owner {
  */
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
   const { suite, pages, keyring } = owner;
+  const { nowMs } = dataDir.environment.clock;
   const keys = replayKeysOf(owner);
   const pageFile = pages?.fileFor(keyring.ledgerSecrets);
   const written = (await dataDir.findHardState()) ?? (await hintFor(dataDir, purpose));
@@ -192,8 +192,9 @@ async function startAt(
   restart: Restart<SnapshotName>,
   found: FoundLedger,
   { signal, staleMap }: Owner,
-  { observer }: DataDir,
+  { observer, environment: { clock } }: DataDir,
 ): Promise<string | undefined> {
+  const { nowMs } = clock;
   const isHeld = checkpoint.seqno >= found.firstSeqno && checkpoint.seqno <= found.lastSeqno;
   const entry = isHeld ? await found.entryAt(checkpoint.seqno) : undefined;
   const indexes = checkpoint.indexes.filter(({ map }) => map !== staleMap);
@@ -209,7 +210,7 @@ async function startAt(
   for (let step = steps.next(); ; step = steps.next()) {
     if (step.done === true) return step.value;
     if (step.value.type === "stale" || nowMs() - beganMs >= TOLD_INDEX_MS) tell(step.value);
-    await setImmediate();
+    await nextTurn(clock);
     signal?.throwIfAborted();
   }
 }

@@ -6,13 +6,13 @@
  * more. After a failed fdatasync nobody knows which earlier writes the disk lacks, so that error is
  * never handled here.
  */
-import { clearInterval, setInterval } from "node:timers";
-import { setTimeout as delay } from "node:timers/promises";
 import type { Disk, DiskFile } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";
 import type { DiskState } from "@sealane/wire/api";
+import { type Clock, every, pause } from "../shared/clock.js";
+import type { DiskSpace } from "../shared/disk-space.js";
+import { type Environment, systemEnvironment } from "../shared/environment.js";
 import { Problems } from "../shared/problems.js";
-import { type DiskSpace, diskMeter } from "./disk-space.js";
 
 /**
  * The part of a disk that a node keeps free of clients' writes. At full speed it is used up in some
@@ -40,10 +40,9 @@ export type RoomHandler = (state: DiskState, freeBytes: number, lacksDescriptors
 export class Room {
   /** With false, a write without room fails at once, also while the disk is watched. */
   mayWait = true;
+  readonly #clock: Clock;
   readonly #measure: () => Promise<DiskSpace | undefined>;
-  #watching:
-    | { readonly handler: RoomHandler; readonly timer: NodeJS.Timeout; readonly end: AbortController }
-    | undefined;
+  #watching: { readonly handler: RoomHandler; readonly stop: () => void; readonly end: AbortController } | undefined;
   #freeBytes = 0;
   #isLow = false;
   /** How many writes wait for room. */
@@ -52,8 +51,9 @@ export class Room {
   #told: DiskState = "ok";
 
   /** @param path - The directory of the node. */
-  constructor(path: string, problems = new Problems()) {
-    const measure = diskMeter(path);
+  constructor(path: string, problems = new Problems(), { meter, clock }: Environment = systemEnvironment) {
+    const measure = meter(path);
+    this.#clock = clock;
     this.#measure = () => problems.watch(`see how much room ${path} has`, measure());
   }
 
@@ -64,14 +64,14 @@ export class Room {
    */
   watch(handler: RoomHandler): void {
     this.end();
-    const timer = setInterval(() => void this.#look(), LOOK_MS).unref();
-    this.#watching = { handler, timer, end: new AbortController() };
+    const stop = every(this.#clock, LOOK_MS, () => void this.#look());
+    this.#watching = { handler, stop, end: new AbortController() };
     void this.#look();
   }
 
   /** From now on, writes without room fail, and so do those that wait. */
   end(): void {
-    clearInterval(this.#watching?.timer);
+    this.#watching?.stop();
     this.#watching?.end.abort();
     this.#watching = undefined;
     this.#told = "ok";
@@ -100,7 +100,7 @@ export class Room {
           this.#tell();
           // After an abort, the write fails once more. A program that has given up may end
           // meanwhile.
-          await delay(LOOK_MS, undefined, { signal, ref: false }).catch(() => {});
+          await pause(this.#clock, LOOK_MS, signal, false).catch(() => {});
         }
       }
     } finally {
@@ -127,8 +127,8 @@ export class Room {
 }
 
 /** Whether the disk can take this many bytes that nobody needs now, and is still far from low. */
-export async function hasRoomToSpare(path: string, bytes: number): Promise<boolean> {
-  const found = await diskMeter(path)();
+export async function hasRoomToSpare({ meter }: Environment, path: string, bytes: number): Promise<boolean> {
+  const found = await meter(path)();
   return found === undefined || found.freeBytes - bytes >= SPARE * reserveOf(found);
 }
 

@@ -8,7 +8,6 @@
  * If it is alone, it also takes a snapshot of that state.
  */
 import { join } from "node:path";
-import { performance } from "node:perf_hooks";
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
@@ -17,6 +16,7 @@ import { type FileLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { EarlierChunk } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorCode, seqno } from "@sealane/wire";
+import type { Clock } from "../shared/clock.js";
 import { type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
 import { lacksDescriptors, type Paced, pacer } from "./pace.js";
@@ -42,7 +42,7 @@ export interface Unread {
 
 export interface Scrubbed {
   readonly suite: CryptoSuite;
-  readonly dataDir: Pick<DataDir, "snapshotsPath" | "disk">;
+  readonly dataDir: Pick<DataDir, "snapshotsPath" | "disk" | "environment">;
   readonly keyring: ReadingKeys;
   readonly ledger: FileLedger;
 }
@@ -67,7 +67,7 @@ export async function* scrub(
   random: () => number,
   signal: AbortSignal,
 ): AsyncGenerator<ScrubFailure, void, undefined> {
-  const paced = pacer(signal);
+  const paced = pacer(signal, files.dataDir.environment.clock);
   const first = (snapshot?.seqno ?? 0) + 1;
   /** The earliest signature that is known to be right. */
   let earliest: Leaf | undefined;
@@ -105,16 +105,16 @@ export async function* scrub(
  * @returns a map whose indexes have changed behind their version.
  * @throws LostPageError, or any error after an abort.
  */
-export async function scrubIndexes(store: Store, signal: AbortSignal): Promise<string | undefined> {
-  const paced = pacer(signal);
+export async function scrubIndexes(store: Store, signal: AbortSignal, clock: Clock): Promise<string | undefined> {
+  const paced = pacer(signal, clock);
   for (const steps = store.paged?.findStaleIndex(store.read("latest")); ; ) {
     await paced(async () => {});
     signal.throwIfAborted(); // Another core may have the page file by now.
-    const endMs = performance.now() + INDEX_STEP_MS;
+    const endMs = clock.fineMs() + INDEX_STEP_MS;
     do {
       const step = steps?.next();
       if (step?.done !== false) return step?.value;
-    } while (performance.now() < endMs);
+    } while (clock.fineMs() < endMs);
   }
 }
 

@@ -5,12 +5,13 @@
  * Others can write the folder too. So the store hands out only snapshots that this process has
  * written or verified, and checks each piece of them again when it reads it.
  */
-import { nativeSuite as suite } from "@sealane/crypto/native";
+import type { CryptoSuite } from "@sealane/crypto";
 import { LedgerError, type LedgerFile, type LedgerSecret, LedgerSecrets } from "@sealane/ledger";
 import { type Disk, type GrowingSnapshot, SnapshotDirectory } from "@sealane/ledger/files";
 import { parseSnapshotName, type SnapshotName } from "@sealane/ledger/snapshot";
 import { seqno } from "@sealane/wire";
 import type { Output } from "../../core/output.js";
+import { systemEnvironment } from "../shared/environment.js";
 import { Problems } from "../shared/problems.js";
 import { PIECE_BYTES, PieceDigests } from "./piece-digests.js";
 
@@ -32,6 +33,7 @@ export interface KnownSnapshot {
 export class SnapshotStore {
   readonly #directory: SnapshotDirectory;
   readonly #problems: Problems;
+  readonly #suite: CryptoSuite;
   readonly #known = new Map<string, KnownSnapshot>();
   /** The snapshot that the core is taking now. */
   #growing: { readonly file: GrowingSnapshot; readonly digests: PieceDigests } | undefined;
@@ -40,7 +42,8 @@ export class SnapshotStore {
   #findEarlier = async (): Promise<unknown> => undefined;
   #isClosed = false;
 
-  private constructor(directory: SnapshotDirectory, problems: Problems) {
+  private constructor(directory: SnapshotDirectory, problems: Problems, suite: CryptoSuite) {
+    this.#suite = suite;
     this.#directory = directory;
     this.#problems = problems;
   }
@@ -49,10 +52,15 @@ export class SnapshotStore {
    * Opens the directory, and removes snapshots that were not committed when the node ended.
    * @throws LedgerError `storage-failed`.
    */
-  static async open(path: string, disk: Disk, problems = new Problems()): Promise<SnapshotStore> {
+  static async open(
+    path: string,
+    disk: Disk,
+    problems = new Problems(),
+    { suite } = systemEnvironment,
+  ): Promise<SnapshotStore> {
     const directory = await SnapshotDirectory.open(path, disk);
     for (const { name, committed } of await directory.list()) if (!committed) await directory.remove(name);
-    return new SnapshotStore(directory, problems);
+    return new SnapshotStore(directory, problems, suite);
   }
 
   /** Takes note of a file in the folder that the caller has verified. */
@@ -174,7 +182,7 @@ export class SnapshotStore {
    */
   async newest(range: { from: number; to: number }, serviceCertificate: string, secrets?: readonly LedgerSecret[]) {
     const opening = secrets && { secrets: new LedgerSecrets(secrets) };
-    const options = { suite, ...opening, serviceCertificates: [serviceCertificate] };
+    const options = { suite: this.#suite, ...opening, serviceCertificates: [serviceCertificate] };
     const { takeNothing, verifySnapshotFile } = await import("./verifiers.js");
     const verify = async (file: LedgerFile, name: SnapshotName): Promise<SnapshotName> => {
       const digests = new PieceDigests();

@@ -8,6 +8,8 @@ import { openLedger } from "@sealane/ledger/files";
 import { fakeNodeTimers } from "@sealane/tidy/fake-timers";
 import { seqno, utf8, view } from "@sealane/wire";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { systemClock } from "../shared/clock.js";
+import { systemEnvironment } from "../shared/environment.js";
 import { DataDir } from "./data-dir.js";
 import { storageOf } from "./storage.js";
 
@@ -15,7 +17,7 @@ import { storageOf } from "./storage.js";
 async function openStorage(nowMs = () => 0) {
   const path = await mkdtemp(join(tmpdir(), "sealane-storage-"));
   onTestFinished(() => rm(path, { recursive: true, force: true }));
-  const dataDir = new DataDir(path);
+  const dataDir = new DataDir(path, undefined, undefined, { ...systemEnvironment, clock: { ...systemClock, nowMs } });
   const { storage: files } = await openLedger(dataDir.ledgerPath);
   const secrets = new LedgerSecrets([{ from: seqno(1), key: suite.randomBytes(32) }]);
   const ledger = new Ledger({ suite, secrets });
@@ -25,7 +27,7 @@ async function openStorage(nowMs = () => 0) {
   const onFailed = vi.fn((error) => {
     throw error;
   });
-  const storage = storageOf(files, dataDir, hardState, nowMs, {
+  const storage = storageOf(files, dataDir, hardState, {
     onPersisted: (token) => persisted(token),
     onBound: () => {},
     onSynced,
@@ -131,7 +133,7 @@ it("continues when a timer finds nothing to store", async () => {
   storage.handle({ type: "commit", seqno: seqno(1), reconfigures: false });
   await persist(1);
   await new Promise(setImmediate);
-  expect(vi.getTimerCount()).toBe(1);
+  expect(vi.getTimerCount()).toBe(2); // The other one looks at the files.
   vi.runOnlyPendingTimers();
   append("second");
   expect(await persist(2)).toBe(2);

@@ -2,13 +2,12 @@
  * Makes the decisions of the core durable, in their order. Decisions that arrive during an
  * fdatasync wait for the next one and share it.
  */
-import { performance } from "node:perf_hooks";
-import { clearInterval, clearTimeout, setInterval, setTimeout } from "node:timers";
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";
 import type { BindOutput, StorageOutput as LogStorageOutput } from "../../core/log/log-output.js";
 import type { HardState } from "../../core/state/replay.js";
+import { every } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 import { OwnFiles } from "./own-files.js";
@@ -37,13 +36,8 @@ const LOOK_MS = 1_000;
 
 export type Storage = ReturnType<typeof storageOf>;
 
-export function storageOf(
-  ledger: FileLedger,
-  dataDir: DataDir,
-  stored: HardState,
-  nowMs: () => number,
-  handlers: StorageHandlers,
-) {
+export function storageOf(ledger: FileLedger, dataDir: DataDir, stored: HardState, handlers: StorageHandlers) {
+  const { clock } = dataDir.environment;
   const own = new OwnFiles(dataDir, ledger);
   let queue: StorageOutput[] = [];
   let hardState = stored;
@@ -53,13 +47,13 @@ export function storageOf(
   let hasFailed = false;
   let hintWrittenMs = 0;
   let hintedSeqno = stored.commitSeqno;
-  let hintTimer: NodeJS.Timeout | undefined;
+  let cancelHint: (() => void) | undefined;
   let working: Promise<void> | undefined;
   let isLookDue = false;
-  const lookTimer = setInterval(() => {
+  const stopLooking = every(clock, LOOK_MS, () => {
     isLookDue = true;
     begin();
-  }, LOOK_MS).unref();
+  });
 
   function handle(output: StorageOutput): void {
     queue.push(output);
@@ -81,9 +75,9 @@ export function storageOf(
 
   /** Finishes the queue, writes the commit seqno, and closes the files. */
   async function close(): Promise<void> {
-    clearInterval(lookTimer);
+    stopLooking();
     await working;
-    clearTimeout(hintTimer);
+    cancelHint?.();
     try {
       await writeState();
       await ledger.close();
@@ -111,7 +105,7 @@ export function storageOf(
         else await writeState();
       }
       // A node that becomes idle has nothing else to write.
-      if (hintIsOld()) hintTimer ??= setTimeout(handleHintTimer, COMMIT_HINT_MS).unref();
+      if (hintIsOld()) cancelHint ??= clock.after(COMMIT_HINT_MS, handleHintTimer);
     } catch (cause) {
       hasFailed = true;
       handlers.onFailed(asStorageError(cause));
@@ -129,7 +123,7 @@ export function storageOf(
   }
 
   function handleHintTimer(): void {
-    hintTimer = undefined;
+    cancelHint = undefined;
     begin();
   }
 
@@ -138,7 +132,7 @@ export function storageOf(
   }
 
   function hintIsDue(): boolean {
-    return hintIsOld() && nowMs() - hintWrittenMs >= COMMIT_HINT_MS;
+    return hintIsOld() && clock.nowMs() - hintWrittenMs >= COMMIT_HINT_MS;
   }
 
   async function carryOut(group: readonly StorageOutput[]): Promise<void> {
@@ -196,12 +190,12 @@ export function storageOf(
           output satisfies never;
       }
     }
-    const startMs = performance.now();
+    const startMs = clock.fineMs();
     await ledger.flush();
     if (unchanged !== undefined) await own.checkWritten(unchanged);
     commitSeqno = committed;
     if (isUrgent) await writeState();
-    if (isUrgent || group.some(({ type }) => type === "append")) handlers.onSynced(performance.now() - startMs);
+    if (isUrgent || group.some(({ type }) => type === "append")) handlers.onSynced(clock.fineMs() - startMs);
     if (token !== undefined) handlers.onPersisted(token);
     if (boundTo !== undefined) handlers.onBound(boundTo);
     // No acknowledgement depends on the hint, so it comes last.
@@ -228,7 +222,7 @@ export function storageOf(
   async function writeState(): Promise<void> {
     // An older copy must not get a commit that it lacks. After a failed write, sizes prove nothing.
     if (!hasFailed || own.areLost) await dataDir.room.use(() => own.check());
-    hintWrittenMs = nowMs();
+    hintWrittenMs = clock.nowMs();
     hardState = { ...hardState, commitSeqno };
     await dataDir.writeHardState(hardState);
     hintedSeqno = hardState.commitSeqno;

@@ -3,7 +3,6 @@
  * directory empty. This file checks the keys and the names. `read-back.ts` checks the ledger.
  */
 import { join } from "node:path";
-import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { NodeError } from "../shared/errors.js";
 import { type Keyring, type NodeKeys, readService } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
@@ -55,7 +54,7 @@ export type Survey =
 export async function survey(dataDir: DataDir): Promise<Survey> {
   const { path, keyFiles } = dataDir;
   const names = await dataDir.names();
-  if (dataDir.attestation === undefined) await checkLinkedFolders(path, names);
+  if (dataDir.attestation === undefined && dataDir.environment.isShared) await checkLinkedFolders(path, names);
   const data = await firstDataFile(dataDir);
   if (!names.includes(PRIVATE_FILE)) {
     const other = names.find((name) => /^(checkpoint|ledger|snapshot)_[0-9]/.test(name));
@@ -115,6 +114,7 @@ async function attestedFile(dataDir: DataDir, names: readonly string[]): Promise
 async function readHeldNode(dataDir: DataDir, keyFiles: KeyFiles, data: string | undefined): Promise<HeldNode> {
   const secret = await keyFiles.readPrivate();
   const file = await dataDir.readNode();
+  const { suite, wrapping } = dataDir.environment;
   const both = `node.json and node.private.json in ${dataDir.path}`;
   let read: ReturnType<typeof readKeys>;
   let serviceIds: readonly string[];

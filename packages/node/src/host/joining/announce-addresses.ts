@@ -2,16 +2,16 @@
  * Tells the service when a node has restarted at other addresses. Until that is committed, the node
  * also tells each other node directly, because they may have no majority without it.
  */
-import { setTimeout as delay } from "node:timers/promises";
 import { parseAddress, parseNodeId, utf8 } from "@sealane/wire";
 import { type NodeAddresses, type NodeState, parseErrorAnswer, parseJson } from "@sealane/wire/api";
 import { shape } from "@sealane/wire/internal";
 import type { Answer, ClientRequest } from "../../base/request.js";
 import type { Input } from "../../core/input.js";
+import { pause } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
 import type { Keyring } from "../shared/keyring.js";
 import { otherUrls } from "./ask-network.js";
-import { type Asker, accepted, askNode, type NodeAnswer } from "./node-client.js";
+import { type Asker, accepted, askNode, environmentOf, type NodeAnswer } from "./node-client.js";
 
 const Moved = shape.knownFields({
   nodes: shape.anyList(shape.knownFields({ id: shape.anyText, nodeAddress: shape.anyText })),
@@ -57,7 +57,7 @@ async function tellOthers(host: Host, body: NodeAddresses, urls: string[], signa
   };
   while (!signal.aborted) {
     await Promise.all([...new Set([...urls, ...otherUrls(host.state)])].map(tell));
-    await delay(2 * RETRY_MS, undefined, { signal }).catch(() => {}); // The loop ends at the signal.
+    await pause(environmentOf(host.asker).clock, 2 * RETRY_MS, signal).catch(() => {}); // The loop ends at the signal.
   }
 }
 
@@ -80,6 +80,6 @@ async function commitAddresses(host: Host, addresses: NodeAddresses): Promise<vo
     if (!error.retryable && error.code !== "undecided")
       throw new NodeError("bad-address", `${error.message} Start this node at another address.`);
     if (!signal.aborted) problems?.missed(what, error.message);
-    await delay(RETRY_MS, undefined, { signal }).catch(() => {}); // The loop ends at the signal.
+    await pause(environmentOf(host.asker).clock, RETRY_MS, signal).catch(() => {}); // The loop ends at the signal.
   }
 }

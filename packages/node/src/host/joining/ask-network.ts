@@ -1,6 +1,5 @@
 /** Asks another node which nodes the service has, and what time it is. */
 import { parseCertificate } from "@sealane/crypto";
-import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { NodeId } from "@sealane/wire";
 import { type NetworkNode, parseNetworkState } from "@sealane/wire/api";
 import { nodeIdOf } from "../../core/state/identity.js";
@@ -19,11 +18,12 @@ interface AskedNetwork {
 /** @returns undefined if there is no valid answer. The caller can ask again later. */
 export async function askNetwork(url: string, asker: Asker): Promise<AskedNetwork | undefined> {
   // An embedded ledger has no other node to ask, so its start does without this module.
-  const { accepted, askNode } = await import("./node-client.js");
+  const { accepted, askNode, environmentOf } = await import("./node-client.js");
   const what = `ask ${url} for its time and the nodes that it knows`;
-  const askedMs = Date.now();
+  const { clock, suite } = environmentOf(asker);
+  const askedMs = clock.timeOfDayMs();
   return askNode(url, asker, { path: "/node/network", what }, (answer) => {
-    const ourMs = (askedMs + Date.now()) / 2;
+    const ourMs = (askedMs + clock.timeOfDayMs()) / 2;
     const theirMs = Date.parse(answer.date ?? "") + HALF_A_SECOND_MS; // it names whole seconds
     const { nodes } = parseNetworkState(accepted(answer));
     const from = answer.certificate && nodeIdOf(suite, parseCertificate(suite, answer.certificate).publicKey);

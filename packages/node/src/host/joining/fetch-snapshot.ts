@@ -5,7 +5,6 @@
  * equal. The service has endorsed the node that sends the file, but that node may be broken or
  * hostile. So the file is used only after all of it is verified.
  */
-import { setTimeout as delay } from "node:timers/promises";
 import type { CryptoSuite } from "@sealane/crypto";
 import { LedgerError } from "@sealane/ledger";
 import type { GrowingSnapshot } from "@sealane/ledger/files";
@@ -19,10 +18,10 @@ import {
 import { errorCode, errorMessage, type Seqno } from "@sealane/wire";
 import { PieceDigests } from "../directory/piece-digests.js";
 import type { KnownSnapshot, SnapshotStore } from "../directory/snapshot-store.js";
-import { nowMs } from "../shared/clock.js";
+import { pause } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
-import { type Asker, NodeClient, refuseWrongService } from "./node-client.js";
+import { type Asker, environmentOf, NodeClient, refuseWrongService } from "./node-client.js";
 
 const LIMITS = {
   /** The size of one range. */
@@ -108,6 +107,7 @@ function download(options: FetchOptions, client: NodeClient) {
   const { suite, serviceCertificate, urls, since, snapshots, signal, problems } = options;
   const limits = { ...LIMITS, ...options.limits };
   const { rangeBytes, rangeTimeoutMs, fileBytesMax, triesMax, patienceMs, retryMsMax } = limits;
+  const clock = environmentOf(options).clock;
   let unfinished: Part | undefined;
 
   async function run(): Promise<FetchedSnapshot | undefined> {
@@ -123,22 +123,22 @@ function download(options: FetchOptions, client: NodeClient) {
         anyAnswered ||= name !== "unreachable";
         if (typeof name === "string") continue;
         announced += 1;
-        if (patientUntilMs === Number.POSITIVE_INFINITY) patientUntilMs = nowMs() + patienceMs;
+        if (patientUntilMs === Number.POSITIVE_INFINITY) patientUntilMs = clock.nowMs() + patienceMs;
         const had = unfinished?.file.size ?? 0;
         const outcome = await take(url, name);
         if ("file" in outcome) return outcome;
         problems?.missed(`fetch a snapshot from ${url}`, outcome.cause);
         if ((unfinished?.file.size ?? 0) > had) {
           failures = 0;
-          patientUntilMs = nowMs() + patienceMs;
+          patientUntilMs = clock.nowMs() + patienceMs;
           retryMs = RETRY_MS;
         } else if (!isTemporary(outcome.cause)) failures += 1;
         if (outcome.code === "storage-failed") storageFailures.push(outcome);
-        if (failures >= triesMax * urls.length || nowMs() > patientUntilMs) throw outcome;
+        if (failures >= triesMax * urls.length || clock.nowMs() > patientUntilMs) throw outcome;
       }
       if (storageFailures[0] !== undefined && storageFailures.length === announced) throw storageFailures[0];
       if (anyAnswered && announced === 0) return undefined;
-      await delay(retryMs, undefined, { signal });
+      await pause(clock, retryMs, signal);
     }
   }
 
@@ -239,9 +239,7 @@ function download(options: FetchOptions, client: NodeClient) {
     const bytes = new Uint8Array(sentLast - first + 1);
     let received = 0;
     try {
-      for await (const piece of body) {
-        // The stream yields buffers, because no encoding is set.
-        const chunk = piece as Uint8Array;
+      for await (const chunk of body) {
         if (received + chunk.length > bytes.length) throw new Error("the node sent more than it had announced");
         bytes.set(chunk, received);
         received += chunk.length;
@@ -255,7 +253,11 @@ function download(options: FetchOptions, client: NodeClient) {
   }
 
   async function ask(method: "GET" | "HEAD", url: string, headers: Record<string, string>) {
-    const body = await client.request(new URL(url), { method, headers, signal: deadline(signal, rangeTimeoutMs) });
+    const body = await client.request(new URL(url), {
+      method,
+      headers,
+      signal: deadline(signal, rangeTimeoutMs, clock),
+    });
     return { statusCode: body.statusCode, headers: body.headers, body };
   }
 

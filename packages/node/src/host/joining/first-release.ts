@@ -3,13 +3,12 @@
  * releases, but other bytes (docs/spec/node.md §7). The messages alone do not always show it: such
  * a backup cannot read a later primary, and so it never answers.
  */
-import { setTimeout as delay } from "node:timers/promises";
 import { fieldsOf } from "@sealane/wire";
 import type { NetworkNode, NodeState } from "@sealane/wire/api";
 import type { NodeEvent } from "../../base/events.js";
 import type { NodeCore } from "../../core/node-core.js";
-import { nowMs } from "../shared/clock.js";
-import { type Asker, askNode, type NodeAnswer } from "./node-client.js";
+import { pause } from "../shared/clock.js";
+import { type Asker, askNode, environmentOf, type NodeAnswer } from "./node-client.js";
 
 /** A service that is upgraded from 0.1.0 uses its formats for about an hour. */
 const LOOK_EVERY_MS = 10_000;
@@ -29,15 +28,16 @@ export async function watchForFirstRelease(
   observer?: (event: NodeEvent) => void,
 ): Promise<void> {
   const { signal } = host.asker;
+  const clock = environmentOf(host.asker).clock;
   const skipped = new Set([host.state.nodeId]);
   const look = async ({ id, status, apiAddress }: NetworkNode): Promise<void> => {
     if (status !== "trusted" || skipped.has(id) || !(await runsFirstRelease(`https://${apiAddress}`, host.asker)))
       return;
     skipped.add(id);
-    observer?.({ type: "rejected", peer: id, code: "release-0.1.0", atMs: nowMs() });
+    observer?.({ type: "rejected", peer: id, code: "release-0.1.0", atMs: clock.nowMs() });
   };
   while (!signal.aborted && host.core.upgrade.formats === 1) {
     await Promise.all(host.state.nodes.map(look));
-    await delay(LOOK_EVERY_MS, undefined, { signal, ref: false }).catch(() => {});
+    await pause(clock, LOOK_EVERY_MS, signal, false).catch(() => {});
   }
 }

@@ -1,12 +1,12 @@
 /** Asks a service to let this node join, until its members have voted (docs/spec/ledger.md §12). */
-import { setTimeout as delay } from "node:timers/promises";
 import { type JoinedNetwork, type JoinRequest, parseErrorAnswer, parseJoinResponse } from "@sealane/wire/api";
 import type { JoinerApp } from "@sealane/wire/internal";
+import { pause } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
 import { RELEASE } from "../shared/release.js";
 import { runsFirstRelease } from "./first-release.js";
-import { type Asker, type NodeAnswer, NodeClient, refuseWrongService } from "./node-client.js";
+import { type Asker, environmentOf, type NodeAnswer, NodeClient, refuseWrongService } from "./node-client.js";
 
 /** While the answer is "pending", the node asks again after this many ms. */
 const POLL_MS = 250;
@@ -45,7 +45,7 @@ export async function joinService(options: JoinOptions): Promise<JoinedNetwork> 
       if (typeof answer === "object") return answer;
       if (answer === "pending") retryMs = POLL_MS;
       else if (++failures % urls.length === 0) retryMs = Math.min(retryMs * 2, RETRY_MS_MAX);
-      await delay(retryMs, undefined, { signal });
+      await pause(environmentOf(options).clock, retryMs, signal);
     }
   } catch (cause) {
     if (signal.aborted) throw new NodeError("aborted", "The node was stopped before the service trusted it.");
@@ -56,7 +56,7 @@ export async function joinService(options: JoinOptions): Promise<JoinedNetwork> 
 }
 
 async function ask(options: JoinOptions, client: NodeClient): Promise<JoinedNetwork | "pending" | "unreachable"> {
-  const signal = deadline(options.signal, REQUEST_TIMEOUT_MS);
+  const signal = deadline(options.signal, REQUEST_TIMEOUT_MS, environmentOf(options).clock);
   const what = `ask ${options.url} to let it join`;
   try {
     const { status, json } = await send(options, client, signal);

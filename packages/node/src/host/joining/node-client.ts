@@ -10,7 +10,9 @@ import type { Agent, RequestOptions } from "node:https";
 import { clearTimeout, setTimeout } from "node:timers";
 import { concatBytes, errorCode, fromUtf8 } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";
+import type { Clock } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
+import { type Environment, type NodeRequest, type NodeResponse, systemEnvironment } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import type { TlsIdentity } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
@@ -41,6 +43,12 @@ export interface Asker {
   /** Hears why there is no valid answer. */
   readonly problems?: Problems | undefined;
   readonly standIns?: StandIns | undefined;
+  /** Default: that of this machine. */
+  readonly environment?: Environment | undefined;
+}
+
+export function environmentOf({ environment }: Asker): Environment {
+  return environment ?? systemEnvironment;
 }
 
 export interface NodeAnswer {
@@ -52,16 +60,9 @@ export interface NodeAnswer {
   readonly date: string | null;
 }
 
-export interface NodeRequest {
-  readonly method: "GET" | "HEAD" | "POST";
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: string;
-  /** It also ends the reading of the answer. */
-  readonly signal: AbortSignal;
-}
-
 /** Requests that follow each other share a connection. */
 export class NodeClient {
+  readonly clock: Clock;
   readonly #asker: Asker;
   readonly #answerBytesMax: number;
   #agent: Agent | undefined;
@@ -71,6 +72,7 @@ export class NodeClient {
 
   /** @param answerBytesMax - Applies to `ask`. The caller of `request` limits what it reads. */
   constructor(asker: Asker, answerBytesMax = ANSWER_BYTES_MAX) {
+    this.clock = environmentOf(asker).clock;
     this.#asker = asker;
     this.#answerBytesMax = answerBytesMax;
   }
@@ -87,8 +89,12 @@ export class NodeClient {
     return this.ask(new URL(headers.location, url), signal, body, redirectsMax - 1);
   }
 
-  /** The caller must read the answer to its end, or destroy it. */
-  async request(url: URL, { method, headers, body, signal }: NodeRequest): Promise<IncomingMessage> {
+  request(url: URL, request: NodeRequest): Promise<NodeResponse> {
+    const { environment, identity } = this.#asker;
+    return environment?.request?.(url, request, identity?.certificate) ?? this.#overHttps(url, request);
+  }
+
+  async #overHttps(url: URL, { method, headers, body, signal }: NodeRequest): Promise<IncomingMessage> {
     // A ledger inside a program never needs TLS, which takes long to load.
     const [https, tls] = await Promise.all([import("node:https"), import("node:tls")]);
     signal.throwIfAborted();
@@ -164,7 +170,9 @@ export async function askNode<T>(
 ): Promise<T | undefined> {
   const client = new NodeClient(asker);
   try {
-    const result = read(await client.ask(new URL(path, url), deadline(asker.signal, TIMEOUT_MS), body, 0));
+    const result = read(
+      await client.ask(new URL(path, url), deadline(asker.signal, TIMEOUT_MS, environmentOf(asker).clock), body, 0),
+    );
     if (what !== undefined) asker.problems?.worked(what);
     return result;
   } catch (cause) {

@@ -4,7 +4,8 @@ import { LedgerError } from "@sealane/ledger";
 import { type FileStore, type FinishedChunk, finishedChunk, readChunk } from "@sealane/ledger/backup";
 import type { LocalDisk } from "@sealane/ledger/files";
 import { BoundedMap } from "../../base/bounded-map.js";
-import { nowMs } from "../shared/clock.js";
+import type { Clock } from "../shared/clock.js";
+import type { Environment } from "../shared/environment.js";
 import type { Problems } from "../shared/problems.js";
 import { Patience } from "./patience.js";
 
@@ -27,6 +28,7 @@ export class Archive {
   readonly #problems: Problems;
   readonly #isCommitted: EntryCheck;
   readonly #isFolder: boolean;
+  readonly #clock: Clock;
   readonly #patience: Patience;
   #chunks: readonly FinishedChunk[] = [];
   #sound: readonly FinishedChunk[] = [];
@@ -39,14 +41,20 @@ export class Archive {
   #changes: string | undefined;
 
   /** @param disk - Shows whether a folder has changed. */
-  constructor(store: ArchiveStore, disk: LocalDisk, problems: Problems, isCommitted: EntryCheck) {
+  constructor(
+    store: ArchiveStore,
+    { disk, clock }: Pick<Environment, "disk" | "clock">,
+    problems: Problems,
+    isCommitted: EntryCheck,
+  ) {
     this.name = store.location;
     this.#store = store;
     this.#disk = disk;
     this.#problems = problems;
     this.#isCommitted = isCommitted;
     this.#isFolder = !/^[a-z0-9]+:\/\//.test(store.location);
-    this.#patience = new Patience(this.#isFolder);
+    this.#clock = clock;
+    this.#patience = new Patience(clock, this.#isFolder);
   }
 
   get isEmpty(): boolean {
@@ -65,14 +73,14 @@ export class Archive {
       : "";
     const hasChanged = changes !== this.#changes;
     this.#changes = changes;
-    await this.#list(hasChanged ? nowMs() : Math.max(movedMs, nowMs() - LISTED_MS_MAX));
-    if (!this.#isFolder && !hasChanged && this.#listedMs < nowMs() - LISTED_MS_MIN) return; // Requests cost money.
+    await this.#list(hasChanged ? this.#clock.nowMs() : Math.max(movedMs, this.#clock.nowMs() - LISTED_MS_MAX));
+    if (!this.#isFolder && !hasChanged && this.#listedMs < this.#clock.nowMs() - LISTED_MS_MIN) return; // Requests cost money.
     for (const at of [...this.#damaged.values()]) await this.read(at, at, 1, movedMs).catch(() => {}); // It was told.
   }
 
   async chunkWith(seqno: number, movedMs: number): Promise<FinishedChunk | undefined> {
     const find = () => this.#chunks.find(({ first, last }) => first <= seqno && seqno <= last);
-    if (find() === undefined) await this.#list(Math.max(movedMs, nowMs() - LISTED_MS_MIN));
+    if (find() === undefined) await this.#list(Math.max(movedMs, this.#clock.nowMs() - LISTED_MS_MIN));
     return find();
   }
 
@@ -82,7 +90,7 @@ export class Archive {
     if (listed === undefined) return [];
     return this.#read(listed, from, through, bytesMax).catch(async (cause: unknown) => {
       // The file may be gone, or another one may have its name now.
-      await this.#list(cause instanceof LedgerError ? nowMs() - LISTED_MS_MIN : nowMs());
+      await this.#list(cause instanceof LedgerError ? this.#clock.nowMs() - LISTED_MS_MIN : this.#clock.nowMs());
       const chunk = await this.chunkWith(from, movedMs);
       if (chunk === undefined) return [];
       if (chunk.file.size === listed.file.size) throw cause;
@@ -115,7 +123,7 @@ export class Archive {
   async #list(sinceMs: number): Promise<void> {
     while (this.#listing !== undefined) await this.#listing;
     if (this.#listedMs > sinceMs) return;
-    this.#listedMs = nowMs();
+    this.#listedMs = this.#clock.nowMs();
     this.#listing = this.#problems.watch(`use the archive ${this.name}`, this.#find()).then((chunks = []) => {
       this.#chunks = chunks;
       this.#listing = undefined;

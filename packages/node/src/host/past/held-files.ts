@@ -3,7 +3,6 @@
  * what `sealane ledger archive` moves while the node runs.
  */
 import { join } from "node:path";
-import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
 import { type FinishedChunk, finishedChunk, type Leaf, leafBefore } from "@sealane/ledger/backup";
 import { type ArchiveNote, directoryStore, type FileLedger, ledgerFile, readArchiveNote } from "@sealane/ledger/files";
@@ -11,7 +10,6 @@ import { errorCode, seqno } from "@sealane/wire";
 import type { Held } from "../../core/log/holdings.js";
 import { AsideChunks } from "../directory/aside-chunks.js";
 import type { DataDir } from "../directory/data-dir.js";
-import { nowMs } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
 import { Archive, type ArchiveStore, type EntryCheck } from "./archive.js";
 
@@ -48,13 +46,15 @@ export class HeldFiles {
     this.#ledger = ledger;
     this.#dataDir = dataDir;
     this.#problems = problems;
+    const { clock } = dataDir.environment;
     this.#open = (given) => {
       const disk = dataDir.diskFor(typeof given === "string" ? given : given.location);
-      return new Archive(typeof given === "string" ? directoryStore(given, disk) : given, disk, problems, isCommitted);
+      const store = typeof given === "string" ? directoryStore(given, disk) : given;
+      return new Archive(store, { disk, clock }, problems, isCommitted);
     };
     this.#given = (settings.archives ?? []).map(this.#open);
     this.aside = new AsideChunks(dataDir);
-    this.#asideArchive = new Archive(this.aside, dataDir.disk, problems, isCommitted);
+    this.#asideArchive = new Archive(this.aside, { disk: dataDir.disk, clock }, problems, isCommitted);
     this.#firstOnDisk = ledger.firstSeqno;
   }
 
@@ -86,7 +86,7 @@ export class HeldFiles {
   }
 
   handleMoved(): void {
-    this.#movedMs = nowMs();
+    this.#movedMs = this.#dataDir.environment.clock.nowMs();
   }
 
   /** Finds out how far back the archives reach. */
@@ -137,7 +137,7 @@ export class HeldFiles {
     for (let from = first; ; ) {
       const entries = await this.read(from, this.#ledger.lastSeqno, READ_BYTES_MAX);
       if (entries.length === 0) throw new LedgerError("not-found", `this node cannot read entry ${from}`);
-      const leaf = leafBefore(suite, first, entries);
+      const leaf = leafBefore(this.#dataDir.environment.suite, first, entries);
       if (leaf !== undefined) return leaf;
       from += entries.length;
     }

@@ -1,10 +1,10 @@
 /** Stores a chunk from another node, once it is proven to come before the entries of this one. */
 import { join } from "node:path";
-import { setImmediate as nextTurn } from "node:timers/promises";
-import { nativeSuite as suite } from "@sealane/crypto/native";
 import { checkEarlierChunk, type FinishedChunk, finishedChunk, type Leaf } from "@sealane/ledger/backup";
-import { type Disk, ledgerFile, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { ledgerFile, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import type { DataDir } from "../directory/data-dir.js";
 import { hasRoomToSpare } from "../directory/room.js";
+import { nextTurn } from "../shared/clock.js";
 import type { Download } from "./past-client.js";
 
 /** A write to the disk has at least this many bytes. TLS hands on far smaller pieces. */
@@ -24,14 +24,15 @@ export interface Draft {
  * @throws why the chunk is refused. Nothing of it stays then.
  */
 export async function draftChunk(
-  disk: Disk,
+  { disk, environment }: DataDir,
   folder: string,
   owner: string,
   download: Download,
   last: Leaf,
 ): Promise<Draft> {
   const { name, size, pieces } = download;
-  if (!(await hasRoomToSpare(folder, size)))
+  const { clock, suite } = environment;
+  if (!(await hasRoomToSpare(environment, folder, size)))
     throw new Error(`the disk of ${folder} has too little room. Make room, or start the node with --archive`);
   const path = join(folder, `fetched-${owner}.ignored`);
   const discard = (): Promise<void> => disk.remove(path).catch(unlessMissing);
@@ -39,11 +40,11 @@ export async function draftChunk(
     await writeAtomically(path, gathered(pieces), { disk });
     const chunk = finishedChunk(await ledgerFile(disk, path, name));
     if (chunk === undefined) throw new Error("the answer is not a committed chunk");
-    await checkEarlierChunk(suite, chunk, last, nextTurn);
+    await checkEarlierChunk(suite, chunk, last, () => nextTurn(clock));
     const keep = async (): Promise<void> => {
       const target = join(folder, chunk.name);
       // A damaged file, or one of another ledger, may have this name. Nothing is destroyed.
-      await disk.rename(target, `${target}.${Date.now()}.ignored`).catch(unlessMissing);
+      await disk.rename(target, `${target}.${clock.timeOfDayMs()}.ignored`).catch(unlessMissing);
       await disk.rename(path, target);
       await disk.syncDirectory(folder);
     };

@@ -1,13 +1,12 @@
 /** Asks other nodes for entries and chunks (docs/spec/node.md §8). The caller checks them. */
 
-import type { IncomingMessage } from "node:http";
-import { clearTimeout, setTimeout } from "node:timers";
 import { ENTRY_BYTES_MAX, splitEntries } from "@sealane/ledger/append";
 import { fromUtf8 } from "@sealane/wire";
 import { parseErrorAnswer } from "@sealane/wire/api";
 import type { EntryRange } from "../../core/log/entry-reads.js";
 import { sendingTimeoutMs } from "../api/sending-places.js";
 import type { Asker, NodeClient } from "../joining/node-client.js";
+import type { NodeResponse } from "../shared/environment.js";
 
 /** The header of an answer that names the chunk in it. */
 export const CHUNK_HEADER = "chunk-name";
@@ -68,10 +67,11 @@ export class PastClient {
     const { NodeClient, wholeBody } = await nodeClient();
     if (this.#isClosed) throw new Error("the node is stopping");
     this.#client ??= new NodeClient(this.#asker());
+    const { clock } = this.#client;
     const ending = new AbortController();
     const late = new Error(`the node at ${apiAddress} does not answer in time`);
-    let timer = setTimeout(() => ending.abort(late), beginMs).unref();
-    let body: IncomingMessage | undefined;
+    let cancel = clock.after(beginMs, () => ending.abort(late));
+    let body: NodeResponse | undefined;
     try {
       body = await this.#client.request(new URL(`https://${apiAddress}${path}`), {
         method: "GET",
@@ -79,14 +79,14 @@ export class PastClient {
       });
       const { statusCode, headers } = body;
       const size = Number(headers["content-length"]);
-      clearTimeout(timer);
-      timer = setTimeout(() => ending.abort(late), sendingTimeoutMs(size || 0)).unref();
+      cancel();
+      cancel = clock.after(sendingTimeoutMs(size || 0), () => ending.abort(late));
       if (statusCode === 200) return await read({ name: `${headers[CHUNK_HEADER]}`, size, pieces: body });
       const { error } = parseErrorAnswer(JSON.parse(fromUtf8(await wholeBody(body, ERROR_BYTES_MAX))));
       if (statusCode === 404 || error.code === "not-held") return undefined;
       throw new Error(`the node at ${apiAddress} refuses: ${error.message}`);
     } finally {
-      clearTimeout(timer);
+      cancel();
       // What nobody has read would keep the connection busy.
       body?.destroy();
     }

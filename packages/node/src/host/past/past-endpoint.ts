@@ -8,7 +8,7 @@ import { parseTarget } from "../../base/routing.js";
 import type { NodeCore } from "../../core/node-core.js";
 import type { ApiRequest, FileAnswer } from "../api/api-server.js";
 import { SendingPlaces, sendingTimeoutMs } from "../api/sending-places.js";
-import { nowMs } from "../shared/clock.js";
+import { type Clock, systemClock } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
 import type { HeldFiles } from "./held-files.js";
 import { CHUNK_HEADER } from "./past-client.js";
@@ -21,6 +21,7 @@ export function pastEndpoint(
   files: Pick<HeldFiles, "read" | "chunkWith">,
   core: Pick<NodeCore, "isTrustedNode">,
   problems: Pick<Problems, "failed" | "worked">,
+  clock: Clock = systemClock,
 ) {
   const places = new SendingPlaces();
 
@@ -44,7 +45,7 @@ export function pastEndpoint(
   async function chunk(at: number, remoteAddress: string | undefined): Promise<FileAnswer> {
     const found = await watched(at, files.chunkWith(at));
     if (found === undefined) throw notHeld(at);
-    const place = places.take(remoteNetwork(remoteAddress ?? ""), true, nowMs());
+    const place = places.take(remoteNetwork(remoteAddress ?? ""), true, clock.nowMs());
     if (place === undefined) throw overloaded("This node is already sending too many chunks.");
     return {
       status: 200,

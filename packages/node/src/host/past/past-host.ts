@@ -1,7 +1,6 @@
 /** Carries out the core's outputs `read` and `fetch-past`, and tells it what the node holds. */
 
 import { join } from "node:path";
-import { clearInterval, setInterval } from "node:timers";
 import { LostPageError } from "@sealane/kv/internal";
 import { readChunk } from "@sealane/ledger/backup";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
@@ -13,6 +12,7 @@ import type { ReadOutput } from "../../core/log/entry-reads.js";
 import type { NodeCore } from "../../core/node-core.js";
 import { unlessLostPage } from "../directory/page-storage.js";
 import type { Asker } from "../joining/node-client.js";
+import { every } from "../shared/clock.js";
 import { BehindNote } from "./behind-note.js";
 import { HeldFiles, type PastSite } from "./held-files.js";
 import { draftChunk } from "./keep-chunk.js";
@@ -35,7 +35,7 @@ export class PastHost {
   readonly #site: PastSite;
   readonly #ledger: FileLedger;
   readonly #host: Host;
-  readonly #timer: NodeJS.Timeout;
+  readonly #stopLooking: () => void;
   readonly #behind: BehindNote;
   #told = "";
   #looking: Promise<void> | undefined;
@@ -54,18 +54,18 @@ export class PastHost {
     this.files = new HeldFiles(ledger, site, (bytes, at) => host.core.isCommittedEntry(bytes, at));
     this.client = new PastClient(() => host.asker);
     this.#behind = new BehindNote(site);
-    this.#timer = setInterval(() => {
+    this.#stopLooking = every(site.dataDir.environment.clock, LOOK_MS, () => {
       // After a lost page, the next core makes the note.
       unlessThrown(LostPageError, () => this.#behind.look(host.core));
       void this.look();
-    }, LOOK_MS).unref();
+    });
     this.#tell();
     void this.look();
   }
 
   async stop(): Promise<void> {
     this.#isStopped = true;
-    clearInterval(this.#timer);
+    this.#stopLooking();
     this.client.close();
     await this.#fetching;
     await this.#restoring;
@@ -139,7 +139,7 @@ export class PastHost {
     const isStillWanted = (): Promise<boolean> => this.#isWanted(last, folder);
     const leaf = await files.leafBefore(last + 1);
     const draft = await this.client.chunk(apiAddress, last, (download) =>
-      draftChunk(dataDir.disk, folder, keys.id, download, leaf),
+      draftChunk(dataDir, folder, keys.id, download, leaf),
     );
     if (!(await isStillWanted())) return draft.discard();
     await dataDir.checkLately();

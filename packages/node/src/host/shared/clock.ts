@@ -1,6 +1,67 @@
 import { uptime } from "node:os";
 import { performance } from "node:perf_hooks";
+import { clearTimeout, setImmediate, setTimeout } from "node:timers";
 import { runInNewContext } from "node:vm";
+
+export interface Clock {
+  /** See the function `nowMs`. */
+  nowMs(): number;
+  /** The same clock with fractions of a ms, to measure short work. */
+  fineMs(): number;
+  timeOfDayMs(): number;
+  /**
+   * Calls `run` once, after this time.
+   * @param holdsProcess - Whether the process stays alive for that. Default false.
+   * @returns a function that cancels the call.
+   */
+  after(delayMs: number, run: () => void, holdsProcess?: boolean): () => void;
+  /** Calls `run` after the input that has arrived so far. */
+  soon(run: () => void): void;
+}
+
+export const systemClock: Clock = {
+  nowMs,
+  fineMs: () => performance.now(),
+  timeOfDayMs,
+  after(delayMs, run, holdsProcess = false) {
+    const timer = setTimeout(run, delayMs);
+    if (!holdsProcess) timer.unref();
+    return () => clearTimeout(timer);
+  },
+  soon: (run) => void setImmediate(run),
+};
+
+/** Calls `run` again and again, and keeps no process alive. @returns a function that ends this. */
+export function every(clock: Clock, intervalMs: number, run: () => void): () => void {
+  const fire = (): void => {
+    cancel = clock.after(intervalMs, fire);
+    run();
+  };
+  let cancel = clock.after(intervalMs, fire);
+  return () => cancel();
+}
+
+/** @throws the reason of the signal, as soon as it is aborted. */
+export function pause(clock: Clock, delayMs: number, signal?: AbortSignal, holdsProcess = true): Promise<void> {
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    const abort = (): void => {
+      cancel();
+      reject(signal?.reason);
+    };
+    const end = (): void => {
+      signal?.removeEventListener("abort", abort);
+      resolve();
+    };
+    const cancel = clock.after(delayMs, end, holdsProcess);
+    signal?.addEventListener("abort", abort, { once: true });
+  });
+}
+
+/** Lets other work run. */
+export function nextTurn(clock: Clock): Promise<void> {
+  return new Promise((resolve) => clock.soon(resolve));
+}
 
 /** Fake timers replace the global one, perhaps before this module loads. */
 const SystemDate: DateConstructor = isBuiltIn(Date) ? Date : runInNewContext("Date");

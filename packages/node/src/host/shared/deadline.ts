@@ -5,9 +5,9 @@
  * `AbortSignal.timeout` would do the same in fewer words. But Node.js 20 collects it as garbage if
  * only `AbortSignal.any` uses it, and then the time never ends. The timer here holds its signal.
  */
-import { setTimeout } from "node:timers";
-export function deadline(signal: AbortSignal, timeoutMs: number): AbortSignal {
+import { type Clock, systemClock } from "./clock.js";
+export function deadline(signal: AbortSignal, timeoutMs: number, clock: Clock = systemClock): AbortSignal {
   const late = new AbortController();
-  setTimeout(() => late.abort(), timeoutMs).unref();
+  clock.after(timeoutMs, () => late.abort());
   return AbortSignal.any([signal, late.signal]);
 }

@@ -10,7 +10,6 @@ import type { NodePages } from "../directory/page-storage.js";
 import { diskWith } from "../directory/room.js";
 import type { Unread } from "../directory/scrub.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
-import { nowMs } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
@@ -58,6 +57,7 @@ export type Starter = (site: Site) => Promise<Beginning | Untrusted>;
 export async function begin(site: Site, parts: Omit<Beginning, "core" | "state">): Promise<Beginning> {
   const { settings, keys, record, pages } = site;
   const { keyring, start, ledger } = parts;
+  const { nowMs } = settings.environment.clock;
   try {
     const time = settings.clock && { timeOfDayMs: settings.clock() };
     const file = pages?.fileFor(keyring.ledgerSecrets);

@@ -12,7 +12,7 @@ export async function found(
   newPair: NewPair | null = newEncryptionPair,
 ): Promise<Beginning> {
   const { settings, keys, dataDir, record } = site;
-  const given = readMembers(service.members ?? []);
+  const given = readMembers(service.members ?? [], dataDir.environment);
   const { path, keyFiles } = dataDir;
   const first =
     given.length > 0 || keyFiles === undefined || newPair === null

@@ -3,9 +3,7 @@
  * join until the members trust it, and gets the ledger secrets. With them it checks the snapshot.
  * If the snapshot has become too old or does not open, the node fetches a newer one.
  */
-import { setTimeout as delay } from "node:timers/promises";
 import { pemDecode } from "@sealane/crypto";
-import { nativeSuite as suite } from "@sealane/crypto/native";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { base64, type Seqno, seqno } from "@sealane/wire";
 import type { NetworkNode } from "@sealane/wire/api";
@@ -14,8 +12,8 @@ import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { askNetwork, otherUrls } from "../joining/ask-network.js";
 import { fetchSnapshot } from "../joining/fetch-snapshot.js";
 import { joinService } from "../joining/joiner-client.js";
-import type { Asker } from "../joining/node-client.js";
-import { nowMs } from "../shared/clock.js";
+import { type Asker, environmentOf } from "../joining/node-client.js";
+import { pause } from "../shared/clock.js";
 import { deadline } from "../shared/deadline.js";
 import { NodeError } from "../shared/errors.js";
 import { acceptKeyring, joinerIdentity, type Keyring, readService } from "../shared/keyring.js";
@@ -58,7 +56,7 @@ export interface JoinTarget extends Omit<JoinService, "type"> {
 /** Writes to the directory which service the node asks, and begins to ask. */
 export async function join(site: Site, service: JoinService, isNew: boolean): Promise<Untrusted> {
   const { keys, dataDir, record } = site;
-  const { certificate: serviceCertificate } = readService(suite, service.serviceCertificate);
+  const { certificate: serviceCertificate } = readService(site.settings.suite, service.serviceCertificate);
   if (isNew) await dataDir.makeWay(serviceCertificate);
   await record.noteJoining(serviceCertificate, service.url, service.from === "beginning");
   // With the private file the directory holds a node. So that file is written last.
@@ -127,14 +125,20 @@ interface AskAgainOptions {
  */
 export async function askAgain(site: Joiner, options: AskAgainOptions): Promise<string | undefined> {
   const { serviceCertificate, nodes, lastSeqno, patienceMs, signal } = options;
+  const { clock } = site.settings.environment;
   const urls = otherUrls({ nodeId: site.keys.id, nodes });
   for (let turn = 0; urls.length > 0; turn++) {
-    await delay(patienceMs, undefined, { signal }).catch(() => {});
+    await pause(clock, patienceMs, signal).catch(() => {});
     if (signal.aborted) break;
     const url = urls[turn % urls.length] ?? "";
     const request = { ...requestOf(site), startupSeqno: lastSeqno() };
     try {
-      await joinService({ ...askerOf(site, serviceCertificate), url, request, signal: deadline(signal, patienceMs) });
+      await joinService({
+        ...askerOf(site, serviceCertificate),
+        url,
+        request,
+        signal: deadline(signal, patienceMs, clock),
+      });
     } catch (error) {
       if (!(error instanceof NodeError)) throw error;
       if (error.code === "join-refused") break;
@@ -148,10 +152,11 @@ export async function askAgain(site: Joiner, options: AskAgainOptions): Promise<
 export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: SnapshotStore): Promise<Keyring> {
   const { serviceCertificate, url, others = [], isBack = false } = target;
   const asker = askerOf(site, serviceCertificate);
+  const { clock, suite } = site.settings.environment;
   let oldest = target.since ?? seqno(0);
   for (let tries = 1, retryMs = RETRY_MS; ; tries++) {
     const snapshot = snapshots && (await obtainSnapshot(asker, target, snapshots, oldest));
-    const obtainedMs = nowMs();
+    const obtainedMs = clock.nowMs();
     const startupSeqno = isBack ? BEYOND_ANY_LEDGER : snapshot && seqno(snapshot.seqno);
     const request = { ...requestOf(site), ...(startupSeqno !== undefined && { startupSeqno }) };
     oldest = seqno((snapshot?.seqno ?? 0) + 1);
@@ -164,7 +169,7 @@ export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: 
       const keyring = acceptKeyring(suite, site.keys, pemDecode("CERTIFICATE", pinned), network);
       if (snapshots === undefined) return keyring;
       // A service with users shows its snapshots only now that members have signed for this node.
-      const isStale = (snapshot === undefined || nowMs() - obtainedMs > STALE_MS) && tries < TRIES_MAX;
+      const isStale = (snapshot === undefined || clock.nowMs() - obtainedMs > STALE_MS) && tries < TRIES_MAX;
       // Ask again with a newer snapshot, because it may need a secret that this answer lacks.
       if (isStale && (await obtainSnapshot(asker, target, snapshots, oldest)) !== undefined) continue;
       if (snapshot === undefined) return keyring;
@@ -176,7 +181,7 @@ export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: 
     } catch (cause) {
       if (!isTooOld(cause) || snapshots === undefined) throw cause;
       site.problems.missed(START, cause);
-      await delay(retryMs, undefined, { signal: site.signal });
+      await pause(clock, retryMs, site.signal);
       retryMs = Math.min(2 * retryMs, RETRY_MS_MAX);
       tries -= 1; // The service will take another snapshot, so this was no failure.
     }
@@ -187,6 +192,7 @@ export async function obtainKeyring(site: Site, target: JoinTarget, snapshots?: 
 async function obtainSnapshot(asker: Asker, { url, others = [] }: JoinTarget, snapshots: SnapshotStore, oldest: Seqno) {
   const own = await snapshots.newest({ from: oldest, to: Number.MAX_SAFE_INTEGER }, asker.serviceCertificate);
   const { origin } = new URL(url);
+  const { suite } = environmentOf(asker);
   const { nodes = [] } = (await askNetwork(origin, { ...asker, problems: undefined })) ?? {};
   const urls = [...new Set([origin, ...others, ...otherUrls({ nodes })])];
   const since = own === undefined ? oldest : seqno(own.seqno + 1);
@@ -196,8 +202,15 @@ async function obtainSnapshot(asker: Asker, { url, others = [] }: JoinTarget, sn
 }
 
 function askerOf({ keys, record, problems, signal, settings }: Joiner, serviceCertificate: string): Asker {
-  const identity = joinerIdentity(suite, keys, record.apiHost);
-  return { serviceCertificate, identity, signal, problems, standIns: settings.standIns };
+  const identity = joinerIdentity(settings.suite, keys, record.apiHost);
+  return {
+    serviceCertificate,
+    identity,
+    signal,
+    problems,
+    standIns: settings.standIns,
+    environment: settings.environment,
+  };
 }
 
 function requestOf({ keys, record }: Joiner) {

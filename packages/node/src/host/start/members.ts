@@ -8,6 +8,7 @@ import { MEMBERS_MAX } from "@sealane/wire/api";
 import { ALWAYS, type Member, readMember } from "../../core/state/identity.js";
 import type { KeyFiles } from "../directory/key-files.js";
 import type { EncryptionPair } from "../shared/encryption-keys.js";
+import { systemEnvironment } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import { privatePem } from "../shared/keyring.js";
 
@@ -26,7 +27,11 @@ export interface MemberOptions {
  * @throws NodeError `bad-members`.
  */
 export function checkMembers(members: readonly (string | MemberOptions)[], recoveryThreshold?: number): void {
-  const read = readMembers(members);
+  checkThreshold(readMembers(members), recoveryThreshold);
+}
+
+/** @throws NodeError `bad-members`. */
+export function checkThreshold(read: readonly Member[], recoveryThreshold: number | undefined): void {
   const holders = read.length === 0 ? 1 : read.filter(({ encryptionKey }) => encryptionKey !== undefined).length;
   if (recoveryThreshold === undefined) return;
   // The service needs enough shares of the ledger secrets for a recovery.
@@ -49,7 +54,10 @@ export function checkShareHolders(members: readonly (string | MemberOptions)[]):
 }
 
 /** @throws NodeError `bad-members` for an invalid key, a repeated one, or too many members. */
-export function readMembers(members: readonly (string | MemberOptions)[]): Member[] {
+export function readMembers(
+  members: readonly (string | MemberOptions)[],
+  { suite, wrapping } = systemEnvironment,
+): Member[] {
   if (members.length > MEMBERS_MAX) {
     throw new NodeError("bad-members", `A service has at most ${MEMBERS_MAX} members, not ${members.length}.`);
   }

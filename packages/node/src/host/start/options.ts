@@ -2,7 +2,7 @@
 
 import { totalmem } from "node:os";
 import type { Curve } from "@sealane/crypto";
-import { nativeSuite as suite, nativeTokenSignatures as tokens } from "@sealane/crypto/native";
+import { nativeTokenSignatures as tokens } from "@sealane/crypto/native";
 import type { LedgerSecret } from "@sealane/ledger";
 import type { BackupPlace, RestorePlan } from "@sealane/ledger/backup";
 import type { App } from "../../app/app.js";
@@ -15,6 +15,7 @@ import type { CoreConfig } from "../../core/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits, type Voting } from "../../core/state/config.js";
 import type { ArchiveStore } from "../past/archive.js";
 import { quietEvent } from "../protected/quiet-events.js";
+import { type Environment, systemEnvironment } from "../shared/environment.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import type { StandIns } from "../shared/stand-ins.js";
@@ -235,6 +236,7 @@ export interface Settings
     Pick<NodeOptions, "archives" | "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
   /** Where another node is. A node that has moved needs it if the others have moved too. */
   readonly otherUrl: string | undefined;
+  readonly environment: Environment;
   readonly appClaim: AppClaim;
   readonly cacheBytes: number;
   /** Whether the node runs under SEV-SNP, where its host must learn none of its data. */
@@ -249,7 +251,7 @@ export interface Settings
  * @throws {RangeError} unless heartbeats come faster than elections, and the drift is valid. Also
  * for an option that would reveal the secrets of a node under SEV-SNP.
  */
-export function settingsOf({ service, ...options }: NodeOptions): Settings {
+export function settingsOf({ service, ...options }: NodeOptions, environment = systemEnvironment): Settings {
   const given: Partial<NodeOptions> = Object.fromEntries(Object.entries(options).filter(([, value]) => value != null));
   const {
     electionTimeoutMs: chosenMs,
@@ -290,7 +292,8 @@ export function settingsOf({ service, ...options }: NodeOptions): Settings {
     appClaim: claimOf(given.app),
     isProtected,
     cacheBytes,
-    suite,
+    environment,
+    suite: environment.suite,
     tokens,
     release: RELEASE,
     tellsHost: true,

@@ -2,7 +2,6 @@
  * Lets a node that is very far behind continue from a snapshot of another node (docs/spec/node.md
  * §9). The node keeps its key, its vote and its old chunks.
  */
-import { clearInterval, setInterval } from "node:timers";
 import { parseNetworkState } from "@sealane/wire/api";
 import type { SkipAheadOutput } from "../../core/features/holdings/skip-ahead.js";
 import { setChunksAside } from "../directory/aside-chunks.js";
@@ -11,7 +10,7 @@ import { hasRoomToSpare } from "../directory/room.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
 import { type FetchedSnapshot, fetchSnapshot } from "../joining/fetch-snapshot.js";
 import { type Asker, accepted, askNode } from "../joining/node-client.js";
-import { nowMs } from "../shared/clock.js";
+import { every } from "../shared/clock.js";
 import type { Keyring } from "../shared/keyring.js";
 import type { Beginning, Site } from "./beginning.js";
 import { resume } from "./resume.js";
@@ -42,7 +41,7 @@ export async function fetchAhead(
   const needless = new AbortController();
   const end = (): void => needless.abort();
   const isNeeded = (): boolean => host.core.replication.lastSeqno < since;
-  const timer = setInterval(() => isNeeded() || end(), LOOK_MS).unref();
+  const stopLooking = every(dataDir.environment.clock, LOOK_MS, () => isNeeded() || end());
   const { signal } = host.asker;
   signal.addEventListener("abort", end);
   const asker = { ...host.asker, signal: signal.aborted ? signal : needless.signal };
@@ -51,7 +50,7 @@ export async function fetchAhead(
     const urls = await withOwnSecret(apiAddresses, asker, host.keyring);
     if (urls.length === 0) return undefined;
     const isWanted = async (bytes: number): Promise<boolean> =>
-      bytes <= bytesMax && (await hasRoomToSpare(dataDir.path, bytes)) && isNeeded();
+      bytes <= bytesMax && (await hasRoomToSpare(dataDir.environment, dataDir.path, bytes)) && isNeeded();
     fetched = await fetchSnapshot({ ...asker, suite: settings.suite, urls, since, snapshots, isWanted });
     if (fetched !== undefined) await checkStartsFrom(fetched, { ...settings, keys, keyring: host.keyring });
     problems.worked(SKIP);
@@ -61,7 +60,7 @@ export async function fetchAhead(
     await problems.watch("remove a snapshot", Promise.resolve(fetched?.file.discard()));
     return undefined;
   } finally {
-    clearInterval(timer);
+    stopLooking();
     signal.removeEventListener("abort", end);
   }
 }
@@ -81,7 +80,8 @@ export async function resumeAhead(
   await host.stop();
   await snapshots.keep(fetched);
   await setChunksAside(site.dataDir, fetched.name.seqno);
-  site.settings.observer?.({ type: "skipped-ahead", from: lastSeqno + 1, to: fetched.name.seqno, atMs: nowMs() });
+  const atMs = site.dataDir.environment.clock.nowMs();
+  site.settings.observer?.({ type: "skipped-ahead", from: lastSeqno + 1, to: fetched.name.seqno, atMs });
   return resume(site, host.keyring);
 }
 

@@ -1,0 +1,15 @@
+/** Entry point `@sealane/node/internal`, for sibling packages. It is not promised. */
+export type { ApiRequest } from "./host/api/api-server.js";
+export { DataDir } from "./host/directory/data-dir.js";
+export type { NodePorts, PortHandlers } from "./host/ports.js";
+export { type Clock, pause } from "./host/shared/clock.js";
+export {
+  type BlockingDisk,
+  type Environment,
+  type FileStatus,
+  type NodeRequest,
+  type NodeResponse,
+  systemEnvironment,
+} from "./host/shared/environment.js";
+export { settingsOf } from "./host/start/options.js";
+export { isUsed, startWith } from "./host/start-node.js";
