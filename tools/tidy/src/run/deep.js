@@ -1,18 +1,19 @@
 /**
  * `pnpm test:deep`. Each file `NAME.deep.test.ts` is the part NAME, and runs in a process of its
- * own. A part that has passed on this commit is not run again, so a run that was stopped continues
- * with the next call.
+ * own. A part that has passed is not run again until one of its inputs changes (part-inputs.js).
+ * So a run that was stopped continues with the next call.
  */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
+import { hasherOf } from "./part-inputs.js";
 import { ROOT, SLOW_FILES, timeLine } from "./times.js";
 
 const USAGE = `Usage: pnpm test:deep [--again] [PART...]
 
-Runs these parts, or all. It leaves out those that have passed on this commit.
+Runs these parts, or all. It leaves out those that have passed with the files that they use.
 In place of a name, a piece of a path chooses all parts whose files have it.
 
   --again   also runs the parts that have passed
@@ -31,11 +32,11 @@ const parts = git("ls-files", "-co", "--exclude-standard", "*.deep.test.ts")
   .filter((file) => existsSync(join(ROOT, file)))
   .map((file) => ({ name: basename(file, ".deep.test.ts"), file }))
   .sort((a, b) => a.name.localeCompare(b.name));
-const commit = git("rev-parse", "HEAD");
-/** It has a file for each part that has passed, with its line of the table. */
-const records = join(ROOT, ".sealane", "deep", `${commit}-seed-${process.env.SEALANE_SEED ?? 1}`);
-/** A result counts for the commit only if the files were those of the commit all the time. */
-let isAtCommit = isUnchanged();
+/** It has a file for each part and hash that has passed, with its line of the table. */
+const records = join(ROOT, ".sealane", "deep", `seed-${process.env.SEALANE_SEED ?? 1}`);
+/** The hash of each part, by its file, as the build has found the files. @type {Map<string, string>} */
+const hashes = new Map();
+const recordOf = (/** @type {Part} */ { name, file }) => join(records, `${name}.${hashes.get(file)}`);
 /** @type {Map<string, string>} */
 const passed = new Map();
 /** @type {Set<string>} */
@@ -54,8 +55,9 @@ async function main(words) {
     return 2;
   }
   const chosen = words.length > 0 ? [...new Set(words.flatMap(partsFor))] : parts;
-  if (isAtCommit && args.includes("--again"))
-    for (const { name } of chosen) rmSync(join(records, name), { force: true });
+  const hashOf = readFiles();
+  for (const { file } of parts) hashes.set(file, hashOf(file));
+  if (args.includes("--again")) for (const part of chosen) rmSync(recordOf(part), { force: true });
   readRecords();
 
   const seconds = (/** @type {Part} */ { file }) => SLOW_FILES.get(file) ?? 0;
@@ -66,20 +68,16 @@ async function main(words) {
   await Promise.all(Array.from({ length: availableParallelism() }, work));
   readRecords(); // Another call may have run other parts meanwhile.
 
-  say(
-    isAtCommit
-      ? `\nThe parts on commit ${commit}:`
-      : '\nThese results are not kept, because "git status" shows changes:',
-  );
+  say("\nThe parts, with these files:");
   for (const { name } of parts) say(passed.get(name) ?? `${failed.has(name) ? "   FAILED" : "  not run"}  ${name}`);
   say(`${passed.size} of ${parts.length} parts have passed.`);
   return chosen.every(({ name }) => passed.has(name)) ? 0 : 1;
 }
 
 function readRecords() {
-  for (const { name } of isAtCommit ? parts : []) {
-    const record = join(records, name);
-    if (existsSync(record) && !failed.has(name)) passed.set(name, readFileSync(record, "utf8"));
+  for (const part of parts) {
+    const record = recordOf(part);
+    if (existsSync(record) && !failed.has(part.name)) passed.set(part.name, readFileSync(record, "utf8"));
   }
 }
 
@@ -93,7 +91,8 @@ function partsFor(word) {
  * The exit code has the whole verdict, also that on skipped tests and on printed keys.
  * @param {Part} part
  */
-async function run({ name, file }) {
+async function run(part) {
+  const { name, file } = part;
   const startMs = performance.now();
   const child = spawn(process.execPath, [...VITEST, file], {
     cwd: ROOT,
@@ -106,14 +105,18 @@ async function run({ name, file }) {
   if (code === 0) passed.set(name, line);
   else failed.add(name);
   say(timeLine(ms, `${name} ${code === 0 ? "has passed" : "has FAILED"}`));
-  isAtCommit &&= isUnchanged();
-  // A failure may have nothing to do with the changed files, so an earlier pass no longer counts.
-  if (code !== 0) rmSync(join(records, name), { force: true });
-  if (code !== 0 || !isAtCommit) return;
+  // Another call may have seen a pass, which no longer counts.
+  if (code !== 0) return rmSync(recordOf(part), { force: true });
+  if (readFiles()(file) !== hashes.get(file))
+    return say(`The pass of ${name} is not kept, because its files have changed during the run.`);
   mkdirSync(records, { recursive: true });
-  writeFileSync(join(records, name), line);
+  writeFileSync(recordOf(part), line);
 }
 
-function isUnchanged() {
-  return git("status", "--porcelain", "--untracked-files=normal") === "" && git("rev-parse", "HEAD") === commit;
+/** Reads all files that git does not ignore, whether or not they are committed. */
+function readFiles() {
+  const paths = git("ls-files", "-zco", "--exclude-standard")
+    .split("\0")
+    .filter((path) => statSync(join(ROOT, path), { throwIfNoEntry: false })?.isFile());
+  return hasherOf(new Map(paths.map((path) => [path, readFileSync(join(ROOT, path))])), git("rev-parse", "HEAD"));
 }
