@@ -44,11 +44,17 @@ async function killed(damage) {
 test.each([
   ["zeros from the start of an entry", (bytes, at) => bytes.fill(0, at, at + 4_096)],
   ["zeros from within an entry", (bytes, at) => bytes.fill(0, at + 500, at + 4_596)],
-  ["zeros up to the end", (bytes, at) => bytes.fill(0, at)],
   ["a length that reaches beyond the end", (bytes, at) => bytes.fill(2, at + 4, at + 5)],
-])("with %s among its last writes, a backup fails, and a start warns and keeps a copy", async (_, damage) => {
-  const said = warnings();
+])("with %s before a signature that names their commit, a backup and a start fail", async (_, damage) => {
   const { folder, bytes, backUp } = await killed(damage);
+  expect(await backUp()).toMatchObject({ ok: false, problems: [expect.stringMatching(/ledger_1/)] });
+  await expect(opened(folder)).rejects.toThrow(/ledger_1/);
+  expect((await readFile(join(folder, "ledger", "ledger_1"))).equals(bytes)).toBe(true);
+});
+
+test("with zeros up to the end, a backup fails, and a start warns and keeps a copy", async () => {
+  const said = warnings();
+  const { folder, bytes, backUp } = await killed((bytes, at) => bytes.fill(0, at));
   expect(await backUp()).toMatchObject({ ok: false, problems: [expect.stringMatching(/ledger_1 has an unreadable/)] });
   await (await opened(folder)).close();
   expect(said()).toEqual([expect.stringMatching(/may have lost confirmed writes/)]);

@@ -21,5 +21,6 @@ export { ledgerFile } from "./files/ledger-file.js";
 export { isDirectory, type LocalDisk, nodeDisk } from "./files/node-disk.js";
 export { openLedger } from "./files/node-ledger.js";
 export { type FoundLedger, inspectLedger, type OpenedLedger, type OpenLedgerOptions } from "./files/open-ledger.js";
+export { piecesOf } from "./files/replace-file.js";
 export { type GrowingSnapshot, SnapshotDirectory, type UnusableSnapshot } from "./files/snapshot-directory.js";
-export { type AtomicWriteOptions, piecesOf, writeAtomically } from "./files/whole-file.js";
+export { type AtomicWriteOptions, writeAtomically } from "./files/whole-file.js";

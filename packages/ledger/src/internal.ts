@@ -1,8 +1,9 @@
 /** Entry point `@sealane/ledger/internal`: what only sibling packages need. It may change. */
 export { lastCheckpoint } from "./backup/place.js";
-export { unreadableEnd } from "./backup/torn-end.js";
 export { EarlierChunk } from "./chunks/earlier-chunk.js";
 export { holding } from "./chunks/ledger-source.js";
+export { describeHole, type Hole, type LedgerEnd, mayLackEntries } from "./chunks/scan.js";
+export { scanFiles } from "./chunks/scan-files.js";
 export { stampFor } from "./entry/add-stamp.js";
 export { readFrame } from "./entry/entry-frame.js";
 export { MIGRATIONS_TABLE, PRESENT_CODECS_TABLE } from "./entry/key-codecs.js";

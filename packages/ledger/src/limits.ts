@@ -4,6 +4,8 @@ const MIB = 1024 * 1024;
 
 /** Version, flags and size. */
 export const ENTRY_HEADER_BYTES = 8;
+export const FLAGS_OFFSET = 1;
+export const SIZE_OFFSET = 2;
 export const TAG_BYTES = 16;
 export const IV_BYTES = 12;
 /** The GCM tag comes after the header. The IV and the length of the public domain follow. */

@@ -127,7 +127,7 @@ test("a restore refuses entries that follow the end of their chunk, and does not
   const [[name, bytes]] = files;
   const entry = (await entriesFrom(ledgerDirectory("node/ledger", diskWith(finalFiles)), 26).next()).value;
   const place = backupDirectory("node", diskWith(new Map([[name, new Uint8Array([...bytes, ...entry.bytes])]])));
-  expect(await verifyLedger((await restoreSource(place)).ledger, options)).toMatchObject({ code: "bad-chunk-end" });
+  await expect(restoreSource(place)).rejects.toMatchObject({ code: "corrupt" });
 });
 
 test.each([

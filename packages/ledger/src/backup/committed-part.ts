@@ -1,13 +1,18 @@
 /** Finds the committed entries in the ledger of a node, also while the node writes to it. */
 
-import { equalBytes } from "@sealane/wire";
+import { ChunkCursor, tableOffsetOf } from "../chunks/chunk-cursor.js";
 import { committedChunkName, openChunkName } from "../chunks/chunk-name.js";
-import { type ChunkFile, entriesFrom, orderChunks, tableOffsetIn } from "../chunks/chunk-walk.js";
-import { type LedgerFile, type LedgerSource, WindowReader } from "../chunks/ledger-source.js";
-import { Positions } from "../chunks/positions.js";
-import { type EntryHeader, parseEntryHeader } from "../entry/entry-header.js";
+import { type ChunkFile, orderChunks } from "../chunks/chunk-walk.js";
+import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
+import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
-import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES, FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
+import {
+  CHUNK_HEADER_BYTES,
+  ENTRY_HEADER_BYTES,
+  FLAG_CHUNK_ENDS_AFTER,
+  FLAG_CHUNK_ENDS_BEFORE,
+  FLAGS_OFFSET,
+} from "../limits.js";
 import type { LedgerVerified, VerifyResult } from "../verify/verification.js";
 import { renamed, type Stretch } from "./place.js";
 
@@ -83,13 +88,13 @@ export async function lastWritten(source: LedgerSource): Promise<number> {
   const chunk = orderChunks(await source.files()).at(-1);
   if (chunk === undefined) return 0;
   if (chunk.last !== undefined) return chunk.last;
-  let last = chunk.first - 1;
+  const cursor = new ChunkCursor(chunk.file, 0, true);
   try {
-    for await (const { seqno } of entriesFrom({ files: async () => [chunk.file] }, chunk.first)) last = seqno;
+    while ((cursor.peek() ?? (await cursor.next())) !== undefined);
   } catch (error) {
-    if (!(error instanceof LedgerError)) throw error;
+    if (!(error instanceof LedgerError)) throw error; // A rollback has cut the file meanwhile.
   }
-  return last;
+  return chunk.first + cursor.positions.count - 1;
 }
 
 /**
@@ -100,35 +105,24 @@ export async function lastWritten(source: LedgerSource): Promise<number> {
  * `parseEntryHeader`.
  */
 export async function firstEntries({ file, name, first, last: named }: ChunkFile, to: number): Promise<ChunkPart> {
-  const reader = new WindowReader(file);
-  const tableOffset = tableOffsetIn(await reader.take(0, CHUNK_HEADER_BYTES));
+  const tableOffset = await tableOffsetOf(file);
   if (tableOffset === 0 && named !== undefined)
     throw new LedgerError("bad-file-name", `${name} is an open chunk, but has the name of a finished one`);
-  const limit = tableOffset === 0 ? file.size : tableOffset;
-  const positions = new Positions();
-  let end = CHUNK_HEADER_BYTES;
+  const cursor = new ChunkCursor(file, tableOffset, true);
+  const { positions } = cursor;
   let endsChunk = false;
-  while (first + positions.count <= to && end < limit) {
-    const { bytes, flags } = await headerAt(reader, name, end);
-    positions.push(end);
-    end += bytes;
-    endsChunk = (flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
+  while (first + positions.count <= to) {
+    const entry = cursor.peek() ?? (await cursor.next());
+    if (entry === undefined) break;
+    endsChunk = ((entry[FLAGS_OFFSET] ?? 0) & FLAG_CHUNK_ENDS_AFTER) !== 0;
   }
+  cursor.requireReadable();
+  const { offset: end, stop } = cursor;
   const last = first + positions.count - 1;
-  if (end > limit) throw new LedgerError("truncated", `entry ${last} of ${name} is cut short`);
-  const table = positions.encode();
-  if (end === tableOffset && !equalBytes(await file.read(end, table.length + 1), table))
+  if (stop === "short") throw new LedgerError("truncated", `entry ${last + 1} of ${name} is cut short`);
+  if (tableOffset !== 0 && (last < to || end === tableOffset) && !(await positions.isTableOf(file, tableOffset)))
     throw new LedgerError("bad-positions", `the positions table of ${name} does not fit its entries`);
-  return { name, first, last, endsChunk, file: chunkOf(file, end, endsChunk ? table : new Uint8Array()) };
-}
-
-async function headerAt(reader: WindowReader, name: string, offset: number): Promise<EntryHeader> {
-  try {
-    return parseEntryHeader(await reader.take(offset, ENTRY_HEADER_BYTES));
-  } catch (cause) {
-    if (!(cause instanceof LedgerError)) throw cause;
-    throw new LedgerError(cause.code, `${name} holds no entry at offset ${offset}: ${cause.message}`, { cause });
-  }
+  return { name, first, last, endsChunk, file: chunkOf(file, end, endsChunk ? positions.encode() : new Uint8Array()) };
 }
 
 /** All entries of a chunk. @throws {LedgerError} `gap`, and the errors of `firstEntries`. */

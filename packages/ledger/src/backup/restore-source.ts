@@ -1,8 +1,9 @@
 /** Opens what a restore reads: a backup, or the directory of a node that cannot start any more. */
 import { openChunkName } from "../chunks/chunk-name.js";
-import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
+import { type ChunkFile, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
-import { isSignatureEntry } from "../entry/is-signature-entry.js";
+import { describeHole, type ScannedTail } from "../chunks/scan.js";
+import { scanFiles } from "../chunks/scan-files.js";
 import { LedgerError } from "../errors.js";
 import { entriesBefore, firstEntries } from "./committed-part.js";
 import {
@@ -14,7 +15,6 @@ import {
   readNames,
   renamed,
 } from "./place.js";
-import { beforeLostSector, isOpen } from "./torn-end.js";
 
 /**
  * The ledger of a node counts up to its last signature, as in a recovery. A backup has only
@@ -46,35 +46,28 @@ export async function readablePart(place: Pick<BackupPlace, "files">): Promise<R
     ledger: { files: async () => files },
   });
   const chunks = orderChunks(await filesIn(fixed, LEDGER_FOLDER).files());
-  const final = chunks.at(-1);
-  const file = final !== undefined && (await isOpen(final)) ? await beforeLostSector(final) : undefined;
-  const whole = final === undefined || file === undefined ? chunks : chunks.with(-1, { ...final, file });
+  const files = chunks.map(({ file }) => file);
   try {
-    return { contents: withFiles(await signedPart(whole)), ...(file && { torn: file.name }) };
+    const scanned = await scanFiles(files);
+    const { end } = scanned;
+    if (end.type === "hole") throw new LedgerError("corrupt", describeHole(end));
+    const isTorn = end.type === "unfinished" && end.mayBeDamaged;
+    return { contents: withFiles(await signedPart(chunks, scanned)), ...(isTorn && { torn: end.file }) };
   } catch (refusal) {
     if (!(refusal instanceof LedgerError)) throw refusal;
-    return { contents: withFiles(chunks.map((chunk) => chunk.file)), refusal };
+    return { contents: withFiles(files), refusal };
   }
 }
 
 /** A finished chunk ends with a signature. Its name shows that only once it is committed. */
-async function signedPart(chunks: readonly ChunkFile[]): Promise<LedgerFile[]> {
-  const final = chunks.at(-1);
-  if (final === undefined || final.last !== undefined) return chunks.map(({ file }) => file);
+async function signedPart(chunks: readonly ChunkFile[], scanned: ScannedTail): Promise<LedgerFile[]> {
+  const final = scanned.chunks.at(-1);
+  if (final === undefined) return chunks.map(({ file }) => file);
   const before = chunks.slice(0, -1).map(({ file }) => file);
-  const signed = (await isOpen(final)) ? await lastSignature(final) : Number.POSITIVE_INFINITY;
-  if (signed !== undefined) return [...before, (await firstEntries(final, signed)).file];
+  if (final.signed !== undefined) return [...before, (await firstEntries(final, final.signed)).file];
   const previous = chunks.at(-2);
   if (previous === undefined) return [];
   // The chunk that is left out may be the only reason why the one before it is finished.
   const { file, endsChunk } = await entriesBefore(previous, final);
   return endsChunk ? before : [...before.slice(0, -1), renamed(file, openChunkName(previous.first))];
-}
-
-async function lastSignature({ file, first }: ChunkFile): Promise<number | undefined> {
-  let signed: number | undefined;
-  for await (const { seqno, bytes } of entriesFrom({ files: async () => [file] }, first)) {
-    if (isSignatureEntry(bytes)) signed = seqno;
-  }
-  return signed;
 }

@@ -1,6 +1,6 @@
 /** Compares files by their bytes, because equal names do not prove equal entries. */
 import { equalBytes } from "@sealane/wire";
-import { tableOffsetIn } from "../chunks/chunk-walk.js";
+import { tableOffsetOf } from "../chunks/chunk-cursor.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { CHUNK_HEADER_BYTES } from "../limits.js";
 
@@ -22,7 +22,7 @@ export async function hasEntriesOf(whole: LedgerFile, part: LedgerFile): Promise
 
 async function endOfEntries(file: LedgerFile): Promise<number> {
   if (file.size <= CHUNK_HEADER_BYTES) return CHUNK_HEADER_BYTES;
-  const table = tableOffsetIn(await file.read(0, CHUNK_HEADER_BYTES));
+  const table = await tableOffsetOf(file);
   return table === 0 ? file.size : Math.min(table, file.size);
 }
 

@@ -4,18 +4,10 @@
  * checks the entries themselves.
  */
 
-import { getU32 } from "@sealane/wire/codec";
-import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
-import {
-  CHUNK_HEADER_BYTES,
-  ENTRY_HEADER_BYTES,
-  FLAG_CHUNK_ENDS_AFTER,
-  FLAG_CHUNK_ENDS_BEFORE,
-  POSITION_BYTES,
-} from "../limits.js";
-import { type ChunkFile, tableOffsetIn } from "./chunk-walk.js";
-import { WindowReader } from "./ledger-source.js";
+import { CHUNK_HEADER_BYTES, FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
+import { ChunkCursor, tableOffsetOf } from "./chunk-cursor.js";
+import type { ChunkFile } from "./chunk-walk.js";
 
 /** The fields of an entry that decide where a chunk may end. */
 interface ChunkMember {
@@ -27,29 +19,21 @@ interface ChunkMember {
 export class ChunkEntries {
   readonly #chunk: ChunkFile;
   readonly #isLast: boolean;
-  readonly #entries: WindowReader;
-  readonly #positions: WindowReader;
-  readonly #finished: boolean;
-  /** The entries end here. The positions table follows if there is one. */
-  readonly #end: number;
-  #offset = CHUNK_HEADER_BYTES;
-  /** The index in this file of the entry at `#offset`, from 0. */
-  #index = 0;
+  readonly #cursor: ChunkCursor;
+  readonly #tableOffset: number;
   #previous: ChunkMember | undefined;
 
-  private constructor(chunk: ChunkFile, isLast: boolean, entries: WindowReader, tableOffset: number) {
+  private constructor(chunk: ChunkFile, isLast: boolean, tableOffset: number, reuse: boolean) {
     this.#chunk = chunk;
     this.#isLast = isLast;
-    this.#entries = entries;
-    this.#positions = new WindowReader(chunk.file);
-    this.#finished = tableOffset !== 0;
-    this.#end = this.#finished ? tableOffset : chunk.file.size;
+    this.#cursor = new ChunkCursor(chunk.file, tableOffset, reuse);
+    this.#tableOffset = tableOffset;
   }
 
   /**
    * @param next - The chunk after this one, if any.
    * @param after - The seqno before this chunk.
-   * @param reuse - Passed to `WindowReader`.
+   * @param reuse - Passed to `ChunkCursor`.
    * @throws {LedgerError} `gap`, `unfinished`, `bad-positions`, `bad-file-name`.
    */
   static async open(
@@ -61,8 +45,7 @@ export class ChunkEntries {
     const { file, name, first, last, committed } = chunk;
     if (first !== after + 1) throw new LedgerError("gap", `${name} does not follow entry ${after}`);
     if (file.size < CHUNK_HEADER_BYTES) throw new LedgerError("unfinished", `${name} is shorter than its header`);
-    const entries = new WindowReader(file, { reuse });
-    const tableOffset = tableOffsetIn(await entries.take(0, CHUNK_HEADER_BYTES));
+    const tableOffset = await tableOffsetOf(file);
     const finished = tableOffset !== 0;
     if (finished && (tableOffset <= CHUNK_HEADER_BYTES || tableOffset >= file.size))
       throw new LedgerError("bad-positions", `the positions table of ${name} is outside the file`);
@@ -70,132 +53,80 @@ export class ChunkEntries {
       throw new LedgerError("bad-file-name", `${name} is an open chunk, but has the name of a finished one`);
     if (!finished && next !== undefined)
       throw new LedgerError("gap", `${name} is an open chunk, but ${next.name} follows it`);
-    return new ChunkEntries(chunk, next === undefined, entries, tableOffset);
+    return new ChunkEntries(chunk, next === undefined, tableOffset, reuse);
   }
 
   /** The offset of the next entry in the file. */
   get offset(): number {
-    return this.#offset;
+    return this.#cursor.offset;
   }
 
   get isAtEnd(): boolean {
-    return this.#offset >= this.#end;
+    return this.offset >= (this.#tableOffset || this.#chunk.file.size);
   }
 
-  /**
-   * Returns the next entry without waiting, if the file window contains all of it. Otherwise the
-   * result is `undefined`: then call `read`, which reads the entry or throws.
-   * @throws {LedgerError} `bad-chunk-end`, `bad-positions`, and the errors of `parseEntryHeader`.
-   */
+  /** Returns the next entry if that needs no waiting. Otherwise call `read`. */
   peek(): Uint8Array | undefined {
-    if (this.#mayBeTable) return undefined;
-    this.#checkNotEnded();
-    if (this.#finished) {
-      const position = this.#positions.indexOf(this.#positionOffset, POSITION_BYTES);
-      if (position < 0) return undefined;
-      this.#checkPosition(this.#positions.window, position);
-    }
-    const header = this.#entries.indexOf(this.#offset, ENTRY_HEADER_BYTES);
-    if (header < 0) return undefined;
-    const { bytes } = parseEntryHeader(this.#entries.window, header);
-    return bytes > this.#end - this.#offset ? undefined : this.#entries.peek(this.#offset, bytes);
+    return this.#hasEnded ? undefined : this.#cursor.peek();
   }
 
   /**
-   * Reads the next entry. @throws {LedgerError} the errors of `peek`, `truncated`, `unfinished`.
+   * Reads the next entry.
+   * @throws {LedgerError} `bad-chunk-end`, `truncated`, `unfinished`, and the errors of
+   * `parseEntryHeader`.
    */
   async read(): Promise<Uint8Array> {
-    if (this.#mayBeTable) await this.#refuseTable();
-    if (this.#finished) this.#checkPosition(await this.#readPosition(), 0);
-    const left = this.#end - this.#offset;
-    if (left < ENTRY_HEADER_BYTES) throw this.#cutShort();
-    const { bytes } = parseEntryHeader(await this.#entries.take(this.#offset, ENTRY_HEADER_BYTES));
-    if (bytes > left) throw this.#cutShort();
-    return this.#entries.take(this.#offset, bytes);
+    const { name } = this.#chunk;
+    const entry = await this.#cursor.next();
+    const { stop } = this.#cursor;
+    const isOpen = this.#tableOffset === 0;
+    if (entry === undefined && stop === "table" && isOpen)
+      throw new LedgerError("unfinished", `${name} has a positions table, but does not name its offset`);
+    if (this.#hasEnded)
+      throw new LedgerError(
+        "bad-chunk-end",
+        `${name} continues after entry ${this.#previous?.seqno}, which ends the chunk`,
+      );
+    if (entry !== undefined) return entry;
+    if (stop instanceof LedgerError) throw stop;
+    throw isOpen
+      ? new LedgerError("unfinished", "the last entry is cut short")
+      : new LedgerError("truncated", "the entry overlaps the positions table");
   }
 
-  /** Checks the chunk flags of the entry just read. @throws {LedgerError} `bad-chunk-end`. */
-  checkFlags({ seqno, flags }: ChunkMember): void {
-    if (this.#index > 0 && (flags & FLAG_CHUNK_ENDS_BEFORE) !== 0)
-      throw new LedgerError("bad-chunk-end", `entry ${seqno} starts a new chunk, but is inside ${this.#chunk.name}`);
-  }
-
-  /** Moves on to the entry after this one. */
-  advance(entry: ChunkMember, bytes: number): void {
+  /** Takes the fields of the entry just read. @throws {LedgerError} `bad-chunk-end`. */
+  handleEntry(entry: ChunkMember): void {
+    if (this.#previous !== undefined && (entry.flags & FLAG_CHUNK_ENDS_BEFORE) !== 0)
+      throw new LedgerError(
+        "bad-chunk-end",
+        `entry ${entry.seqno} starts a new chunk, but is inside ${this.#chunk.name}`,
+      );
     this.#previous = entry;
-    this.#offset += bytes;
-    this.#index++;
   }
 
   /**
    * Checks the chunk as a whole, after its last entry.
    * @throws {LedgerError} `unfinished`, `bad-file-name`, `bad-positions`, `bad-chunk-end`.
    */
-  checkEnd(): void {
-    const { name, first, last, file } = this.#chunk;
+  async checkEnd(): Promise<void> {
+    const { name, last, file } = this.#chunk;
     const final = this.#previous;
+    const finished = this.#tableOffset !== 0;
     if (final === undefined) throw new LedgerError("unfinished", `${name} has no entries`);
+    if (finished && !(await this.#cursor.positions.isTableOf(file, this.#tableOffset)))
+      throw new LedgerError("bad-positions", `the positions table of ${name} does not fit its entries`);
     if (last !== undefined && last !== final.seqno)
       throw new LedgerError("bad-file-name", `${name} ends with entry ${final.seqno}, not with the one in its name`);
-    if (this.#finished && this.#end + (final.seqno - first + 1) * POSITION_BYTES !== file.size)
-      throw new LedgerError("bad-positions", `the positions table of ${name} has the wrong length`);
-    const flagged = (final.flags & FLAG_CHUNK_ENDS_AFTER) !== 0;
-    if (this.#finished && !final.isSignature)
-      throw new LedgerError("bad-chunk-end", `${name} does not end with a signature`);
+    if (finished && !final.isSignature) throw new LedgerError("bad-chunk-end", `${name} does not end with a signature`);
     // Some older nodes ended chunks without the flag. But the last chunk can only be finished by
     // the flag.
-    if (this.#finished && !flagged && this.#isLast)
+    if (finished && !this.#hasEnded && this.#isLast)
       throw new LedgerError("bad-chunk-end", `${name} is finished, but its last entry does not end the chunk`);
-    if (!this.#finished && flagged)
+    if (!finished && this.#hasEnded)
       throw new LedgerError("unfinished", `the last entry of ${name} ends the chunk, but there is no positions table`);
   }
 
-  get #positionOffset(): number {
-    return this.#end + this.#index * POSITION_BYTES;
-  }
-
-  /** A node that finishes a chunk writes the table first, and its offset afterwards. */
-  get #mayBeTable(): boolean {
-    const hasEnded = ((this.#previous?.flags ?? 0) & FLAG_CHUNK_ENDS_AFTER) !== 0;
-    return hasEnded && !this.#finished && this.#end - this.#offset <= this.#index * POSITION_BYTES;
-  }
-
-  async #refuseTable(): Promise<void> {
-    // A table begins with the lowest byte of the first entry's offset. No entry begins like that.
-    const [first] = await this.#entries.take(this.#offset, 1);
-    if (first !== CHUNK_HEADER_BYTES) this.#checkNotEnded();
-    throw new LedgerError("unfinished", `${this.#chunk.name} has a positions table, but does not name its offset`);
-  }
-
-  #checkNotEnded(): void {
-    if (this.#previous !== undefined && (this.#previous.flags & FLAG_CHUNK_ENDS_AFTER) !== 0) {
-      const { seqno } = this.#previous;
-      throw new LedgerError(
-        "bad-chunk-end",
-        `${this.#chunk.name} continues after entry ${seqno}, which ends the chunk`,
-      );
-    }
-  }
-
-  #checkPosition(bytes: Uint8Array, at: number): void {
-    if (getU32(bytes, at) !== this.#offset)
-      throw new LedgerError("bad-positions", `the positions table of ${this.#chunk.name} has a wrong offset`);
-  }
-
-  async #readPosition(): Promise<Uint8Array> {
-    try {
-      return await this.#positions.take(this.#positionOffset, POSITION_BYTES);
-    } catch (cause) {
-      if (!(cause instanceof LedgerError)) throw cause;
-      throw new LedgerError("bad-positions", `the positions table of ${this.#chunk.name} has too few entries`, {
-        cause,
-      });
-    }
-  }
-
-  #cutShort(): LedgerError {
-    return this.#finished
-      ? new LedgerError("truncated", "the entry overlaps the positions table")
-      : new LedgerError("unfinished", "the last entry is cut short");
+  get #hasEnded(): boolean {
+    return ((this.#previous?.flags ?? 0) & FLAG_CHUNK_ENDS_AFTER) !== 0;
   }
 }

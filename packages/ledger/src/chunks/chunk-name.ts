@@ -49,6 +49,11 @@ export function openChunkName(first: number): string {
   return `ledger_${first}`;
 }
 
+/** The name of the `number`th file that keeps what a repair has removed from this chunk. */
+export function keptChunkName(name: string, number: number | "draft"): string {
+  return `${name}.${number}.ignored`;
+}
+
 export function committedChunkName(first: number, last: number): string {
   return `ledger_${first}-${last}.committed`;
 }

@@ -3,13 +3,11 @@
  * §1). Does not verify anything.
  */
 
-import { getU32 } from "@sealane/wire/codec";
-import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
-import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES } from "../limits.js";
+import { CHUNK_HEADER_BYTES } from "../limits.js";
+import { ChunkCursor, tableOffsetOf } from "./chunk-cursor.js";
 import { type ChunkName, parseChunkNames } from "./chunk-name.js";
-import { type LedgerFile, type LedgerSource, WindowReader } from "./ledger-source.js";
-import { Positions } from "./positions.js";
+import type { LedgerFile, LedgerSource } from "./ledger-source.js";
 
 export interface ChunkFile extends ChunkName {
   readonly file: LedgerFile;
@@ -21,11 +19,6 @@ export function orderChunks(files: readonly LedgerFile[]): ChunkFile[] {
     parseChunkNames([file.name], "bad-file-name").map((name) => ({ ...name, file })),
   );
   return chunks.sort((a, b) => a.first - b.first);
-}
-
-/** The offset of the positions table that a chunk's header names. It is 0 in an open chunk. */
-export function tableOffsetIn(header: Uint8Array): number {
-  return getU32(header, 0) + 2 ** 32 * getU32(header, 4);
 }
 
 /** An open chunk that keeps its header, also when somebody finishes the file meanwhile. */
@@ -66,31 +59,17 @@ export async function* entriesFrom(source: LedgerSource, from: number): AsyncGen
   let next = chunks[start]?.first;
   for (const { file, first, name } of chunks.slice(start)) {
     if (first !== next) throw new LedgerError("gap", `${name} does not follow entry ${(next ?? 0) - 1}`);
-    const reader = new WindowReader(file);
-    const end = await endOfEntries(file, reader);
-    const positions = new Positions();
-    for (let offset = CHUNK_HEADER_BYTES; end - offset >= ENTRY_HEADER_BYTES; next++) {
-      const header = await reader.take(offset, ENTRY_HEADER_BYTES);
-      let length: number;
-      try {
-        length = parseEntryHeader(header).bytes;
-      } catch (cause) {
-        if (!(cause instanceof LedgerError)) throw cause;
-        if (await positions.isRemnantIn(file, offset)) break;
-        throw new LedgerError(cause.code, `${name} holds no entry at offset ${offset}: ${cause.message}`, { cause });
-      }
-      positions.push(offset);
-      if (length > end - offset) return;
-      if (next >= from) yield { seqno: next, file: file.name, offset, bytes: await reader.take(offset, length) };
-      offset += length;
+    const tableOffset = await tableOffsetOf(file);
+    if (tableOffset > file.size)
+      throw new LedgerError("bad-positions", `the positions table of ${file.name} is outside the file`);
+    const cursor = new ChunkCursor(file, tableOffset);
+    for (; ; next++) {
+      const { offset } = cursor;
+      const bytes = cursor.peek() ?? (await cursor.next());
+      if (bytes === undefined) break;
+      if (next >= from) yield { seqno: next, file: file.name, offset, bytes };
     }
+    cursor.requireReadable();
+    if (cursor.stop === "short") return;
   }
-}
-
-async function endOfEntries(file: LedgerFile, reader: WindowReader): Promise<number> {
-  if (file.size < CHUNK_HEADER_BYTES) return 0;
-  const table = tableOffsetIn(await reader.take(0, CHUNK_HEADER_BYTES));
-  if (table > file.size)
-    throw new LedgerError("bad-positions", `the positions table of ${file.name} is outside the file`);
-  return table === 0 ? file.size : table;
 }

@@ -82,15 +82,13 @@ export async function checkEarlierChunk(
     const entries = await ChunkEntries.open(named, named, chunk.first - 1, true);
     for (let work = 0; !entries.isAtEnd; ) {
       const bytes = entries.peek() ?? (await entries.read());
-      const entry = check.add(bytes);
-      entries.checkFlags(entry);
-      entries.advance(entry, bytes.length);
+      entries.handleEntry(check.add(bytes));
       work += 1 / BURST_ENTRIES + bytes.length / BURST_BYTES;
       if (work < 1) continue;
       work = 0;
       await pause?.();
     }
-    entries.checkEnd();
+    await entries.checkEnd();
     return check.end();
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;

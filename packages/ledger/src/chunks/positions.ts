@@ -2,6 +2,7 @@
  * The offset of each entry in one chunk. The chunk file ends with this table: one little-endian u32
  * per entry (docs/spec/ledger.md §1.2).
  */
+import { equalBytes } from "@sealane/wire";
 import { assert } from "../errors.js";
 import { POSITION_BYTES } from "../limits.js";
 import type { LedgerFile } from "./ledger-source.js";
@@ -34,6 +35,14 @@ export class Positions {
     const data = new DataView(bytes.buffer);
     for (let entry = 0; entry < count; entry++) data.setUint32(entry * POSITION_BYTES, this.at(index + entry), true);
     return bytes;
+  }
+
+  /** Whether the file has exactly this table from `offset` to its end. */
+  async isTableOf(file: LedgerFile, offset: number): Promise<boolean> {
+    const table = this.encode();
+    return (
+      this.count > 0 && offset + table.length === file.size && equalBytes(await file.read(offset, table.length), table)
+    );
   }
 
   /**

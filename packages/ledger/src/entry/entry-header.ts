@@ -4,10 +4,17 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { LedgerError } from "../errors.js";
-import { DIGEST_BYTES, ENTRY_BYTES_MAX, ENTRY_BYTES_MIN, ENTRY_HEADER_BYTES, FLAGS_KNOWN } from "../limits.js";
+import {
+  DIGEST_BYTES,
+  ENTRY_BYTES_MAX,
+  ENTRY_BYTES_MIN,
+  ENTRY_HEADER_BYTES,
+  FLAGS_KNOWN,
+  FLAGS_OFFSET,
+  SIZE_OFFSET,
+} from "../limits.js";
 
 const VERSION = 1;
-const SIZE_OFFSET = 2;
 
 export interface EntryHeader {
   readonly flags: number;
@@ -27,7 +34,7 @@ export function parseEntryHeader(bytes: Uint8Array, offset = 0, bytesMax = ENTRY
   const version = byteAt(bytes, offset);
   if (version !== VERSION)
     throw new LedgerError("bad-version", `entry version ${version} is not supported, only ${VERSION}`);
-  const flags = byteAt(bytes, offset + 1);
+  const flags = byteAt(bytes, offset + FLAGS_OFFSET);
   if ((flags & ~FLAGS_KNOWN) !== 0) throw new LedgerError("bad-flags", `unknown entry flags ${flags}`);
   let size = 0;
   for (let index = ENTRY_HEADER_BYTES - 1; index >= SIZE_OFFSET; index--)

@@ -14,6 +14,7 @@ import {
   parseNodeId,
   type Seqno,
   seqno,
+  type TxId,
   utf8,
   VIEW_MAX,
   type View,
@@ -77,6 +78,8 @@ export interface SignatureRecord {
    * version wrote have no copy.
    */
   readonly flags?: number;
+  /** @internal The last entry that the signer knows to be committed. `commitNamedIn` reads it. */
+  readonly committed?: TxId | undefined;
 }
 
 /** What every signature entry says, in whichever form it is signed. */
@@ -143,6 +146,14 @@ export function readSignature(
   throw malformed("a signature entry must have a signature and a tree, and must not have a private part");
 }
 
+/** @returns the commit that the signature entry `at` names, if that is an earlier entry. */
+export function commitNamedIn(publicMaps: WriteSet, at: TxId): TxId | undefined {
+  const text = fromUtf8(publicMaps.find(({ name }) => name === SIGNATURES_TABLE)?.writes[0]?.[1] ?? new Uint8Array());
+  const [, commitSeqno, commitView] = AFTER_CERT.exec(text.slice(text.lastIndexOf('"commit_seqno":'))) ?? [];
+  if (!(Number(commitSeqno) < at.seqno && Number(commitView) <= at.view)) return undefined;
+  return { view: view(Number(commitView)), seqno: seqno(Number(commitSeqno)) };
+}
+
 /** Byte strings are base64 text in JSON. */
 function coseJson(cose: CoseSign1): string {
   return JSON.stringify(base64(encodeCoseSign1(cose)));
@@ -186,9 +197,10 @@ function certIn(start: string): string | undefined {
 }
 
 /** The members are sorted by name, and there is no white space (docs/spec/ledger.md §7.1). */
-function signatureJson({ cert, node, root, seqno, sig, view }: SignatureRecord, nonce: string): string {
+function signatureJson({ cert, committed, node, root, seqno, sig, view }: SignatureRecord, nonce: string): string {
   return (
-    `${startWith(cert)}"commit_seqno":0,"commit_view":0,"hashed_nonce":"${nonce}","node":${JSON.stringify(node)},` +
+    `${startWith(cert)}"commit_seqno":${committed?.seqno ?? 0},"commit_view":${committed?.view ?? 0},` +
+    `"hashed_nonce":"${nonce}","node":${JSON.stringify(node)},` +
     `"root":"${hex(root)}","seqno":${seqno},"sig":"${base64(sig)}","view":${view}}`
   );
 }

@@ -28,7 +28,8 @@ import { guarded, unless } from "./disk.js";
 import { ledgerDirectory, snapshotDirectory } from "./ledger-directory.js";
 import { ledgerFile } from "./ledger-file.js";
 import { nodeDisk } from "./node-disk.js";
-import { piecesOf, writeAtomically } from "./whole-file.js";
+import { piecesOf } from "./replace-file.js";
+import { writeAtomically } from "./whole-file.js";
 
 export interface ArchiveOptions {
   readonly suite: CryptoSuite;

@@ -2,8 +2,9 @@
  * One chunk file that a node writes. It writes in an order that leaves a readable file after any
  * crash (docs/spec/ledger.md §1.2).
  */
+
+import { tableOffsetOf } from "../chunks/chunk-cursor.js";
 import { type ChunkName, committedChunkName, openChunkName } from "../chunks/chunk-name.js";
-import { tableOffsetIn } from "../chunks/chunk-walk.js";
 import { Positions } from "../chunks/positions.js";
 import { assert, LedgerError } from "../errors.js";
 import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
@@ -172,10 +173,7 @@ export class Chunk {
     if (this.#positions === undefined) {
       const table = await this.positions(this.first, this.#last);
       this.#positions = Positions.decode(table);
-      // Mark the chunk as open first. A crash before the cut then leaves an open chunk with all its
-      // entries, not a wrong table.
-      await this.#write([encodeHeader(0)], 0);
-      await this.sync();
+      await this.markOpen();
     }
     const kept = seqno - this.first + 1;
     const end = this.#positions.at(kept);
@@ -185,6 +183,12 @@ export class Chunk {
     // The cut must be durable before new entries are written. Otherwise a crash could mix old and
     // new ones.
     await this.cut();
+  }
+
+  /** Call this before a cut. A crash between the two then leaves no header with a wrong table. */
+  async markOpen(): Promise<void> {
+    await this.#write([encodeHeader(0)], 0);
+    await this.sync();
   }
 
   /** Removes everything after the last entry of an open chunk, and makes that durable. */
@@ -289,12 +293,6 @@ export class Chunk {
     this.#file ??= await this.#context.disk.open(this.path, "write", true);
     return this.#file;
   }
-}
-
-/** Where the positions table of a chunk begins. It is 0 in an open chunk. */
-export async function tableOffsetOf(file: DiskFile): Promise<number> {
-  const header = await file.read(0, CHUNK_HEADER_BYTES);
-  return header.length < CHUNK_HEADER_BYTES ? 0 : tableOffsetIn(header);
 }
 
 /**

@@ -8,7 +8,8 @@ import type { LedgerFile } from "../chunks/ledger-source.js";
 import { type Disk, locate, unless, unlessMissing } from "./disk.js";
 import { ledgerFile } from "./ledger-file.js";
 import { nodeDisk } from "./node-disk.js";
-import { piecesOf, writeAtomically } from "./whole-file.js";
+import { piecesOf } from "./replace-file.js";
+import { writeAtomically } from "./whole-file.js";
 
 const LISTINGS_MAX = 10;
 

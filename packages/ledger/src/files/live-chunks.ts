@@ -12,11 +12,11 @@ import { performance } from "node:perf_hooks";
 import { setTimeout as delay } from "node:timers/promises";
 import { errorCode } from "@sealane/wire";
 import { type ChunkName, parseChunkName } from "../chunks/chunk-name.js";
-import { asOpenChunk, tableOffsetIn } from "../chunks/chunk-walk.js";
-import { type LedgerFile, WindowReader } from "../chunks/ledger-source.js";
-import { parseEntryHeader } from "../entry/entry-header.js";
+import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
+import type { LedgerFile } from "../chunks/ledger-source.js";
+import { scanTail } from "../chunks/scan.js";
 import { LedgerError } from "../errors.js";
-import { CHUNK_HEADER_BYTES, ENTRY_HEADER_BYTES, FLAG_CHUNK_ENDS_AFTER } from "../limits.js";
+import { CHUNK_HEADER_BYTES } from "../limits.js";
 import { readArchiveNote } from "./archive-note.js";
 import { type Disk, type DiskFile, unlessMissing, withFile } from "./disk.js";
 import type { LocalDisk } from "./node-disk.js";
@@ -159,20 +159,11 @@ class MovingFile {
 
 /** Whether an open chunk has no entry yet, ends with a part of one, or waits for its table. */
 async function endsInWrite(file: LedgerFile): Promise<boolean> {
-  if (file.size <= CHUNK_HEADER_BYTES) return true;
-  if (tableOffsetIn(await file.read(0, CHUNK_HEADER_BYTES)) !== 0) return false;
-  const reader = new WindowReader(file, { reuse: true });
   try {
-    let offset = CHUNK_HEADER_BYTES;
-    while (offset < file.size) {
-      const header = reader.peek(offset, ENTRY_HEADER_BYTES) ?? (await reader.take(offset, ENTRY_HEADER_BYTES));
-      const { bytes, flags } = parseEntryHeader(header);
-      if ((flags & FLAG_CHUNK_ENDS_AFTER) !== 0) return true;
-      offset += bytes;
-    }
-    return offset > file.size;
+    const { end } = await scanTail(orderChunks([file]), 0, { durable: 0, isIntact: () => true });
+    return end.type !== "whole";
   } catch (error) {
-    if (error instanceof LedgerError) return true;
+    if (error instanceof LedgerError) return true; // A rollback has cut the file meanwhile.
     throw error;
   }
 }

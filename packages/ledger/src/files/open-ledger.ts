@@ -2,15 +2,26 @@
  * Opens a ledger directory for writing. Checks the chunk files and repairs what a crash left at the
  * end of the last one (docs/spec/ledger.md §1.2). Every entry is durable afterwards.
  */
+import type { CryptoSuite } from "@sealane/crypto";
 import { type Seqno, seqno } from "@sealane/wire";
+import { tableOffsetOf } from "../chunks/chunk-cursor.js";
 import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
-import type { LedgerFile } from "../chunks/ledger-source.js";
+import type { ChunkFile } from "../chunks/chunk-walk.js";
+import { vouchedBy } from "../chunks/damage-signs.js";
+import {
+  describeHole,
+  type LedgerEnd,
+  mayLackEntries,
+  notFollowing,
+  type ScannedTail,
+  scanTail,
+} from "../chunks/scan.js";
 import { LedgerError } from "../errors.js";
-import { Chunk, type ChunkContext, lastInFinished, tableOffsetOf, UNMEASURED } from "./chunk.js";
-import type { Disk, DiskFile } from "./disk.js";
-import { guarded, withFile } from "./disk.js";
+import { Chunk, type ChunkContext, lastInFinished, UNMEASURED } from "./chunk.js";
+import { type Disk, guarded, withFile } from "./disk.js";
 import { FileLedger, QUEUE_BYTES_MAX_DEFAULT } from "./file-ledger.js";
-import { scanOpenChunk } from "./repair.js";
+import { ledgerFile } from "./ledger-file.js";
+import { planRepair } from "./repair.js";
 
 const OPEN = "open the ledger";
 /** The newest files are always opened, because a copy that was cut short ends among them. */
@@ -40,6 +51,14 @@ export interface OpenLedgerOptions {
    * their names until somebody reads them, because a long ledger has thousands.
    */
   readonly neededFrom?: number | undefined;
+  /**
+   * @internal A hole in the tail is a result, and the repair cuts the ledger there. Before that, it
+   * keeps all that may be damaged in files whose names end with `.ignored`.
+   *
+   * `isIntact` must decrypt, and must have no memory. It judges the whole tail from `neededFrom`
+   * on, and also signatures after the damage. The suite computes the hashes that signatures list.
+   */
+  readonly takesHole?: { readonly suite: CryptoSuite } | undefined;
   /** How many bytes may wait to be written. Default 64 MiB. */
   readonly queueBytesMax?: number;
   /** How many bytes of recent entries stay in memory for readers. Default 4 MiB. */
@@ -50,6 +69,8 @@ export interface OpenedLedger {
   readonly storage: FileLedger;
   /** How many bytes of torn entries were removed. */
   readonly repairedBytes: number;
+  /** @internal With `takesHole`, the paths of the files that keep what was removed. */
+  readonly keptPaths: readonly string[];
   /** All entries in the directory, read when the caller asks for them. */
   readonly entries: AsyncIterable<Uint8Array>;
   /**
@@ -64,6 +85,8 @@ export interface FoundLedger {
   readonly firstSeqno: Seqno;
   /** The last entry that the repair keeps. It is before the first one if there are no entries. */
   readonly lastSeqno: Seqno;
+  /** @internal What the scan says of the end. It is a hole only with `takesHole`. */
+  readonly end: LedgerEnd;
   /** @internal Whether the repair may remove damaged entries, and not only unfinished ones. */
   readonly mayBeDamaged: boolean;
   /** The entries from seqno `from` on. */
@@ -113,13 +136,12 @@ export async function inspectLedger(
   directory: string,
   options: OpenLedgerOptions = {},
 ): Promise<FoundLedger> {
-  const { durable = 0, isIntact = () => true, snapshot = seqno(0), neededFrom = 0 } = options;
+  const { durable = 0, snapshot = seqno(0), takesHole } = options;
   const { queueBytesMax = QUEUE_BYTES_MAX_DEFAULT, tailBytesMax } = options;
   const context: ChunkContext = { disk, directory, stats: { syncs: 0, writes: 0, directorySyncs: 0 } };
-  const found = await guarded(OPEN, async () =>
-    findChunks(context, parseChunkNames(await disk.list(directory)), { durable, isIntact, snapshot }, neededFrom),
-  );
-  const chunks = found.flatMap(({ chunk }) => chunk ?? []);
+  const { older, tail, scanned } = await guarded(OPEN, () => findChunks(context, options));
+  const repair = planRepair(context, tail, scanned, takesHole !== undefined);
+  const chunks = [...older, ...repair.chunks];
   const storageOf = (): FileLedger => {
     const storage = new FileLedger(context, [...chunks], queueBytesMax, tailBytesMax);
     if (chunks.length === 0) storage.startAfter(snapshot);
@@ -127,14 +149,25 @@ export async function inspectLedger(
   };
   const reader = storageOf();
   const { firstSeqno, lastSeqno } = reader;
+  const entryAt = async (at: Seqno): Promise<Uint8Array | undefined> => (await reader.read(at, at))[0];
+  let { end } = scanned;
+  if (end.type === "hole") {
+    if (takesHole === undefined) throw new LedgerError("corrupt", describeHole(end));
+    // Views never decrease, so an earlier entry says in which view `through` is at least.
+    const earlier = seqno(Math.min(end.through.seqno, lastSeqno));
+    const entry = earlier < firstSeqno ? undefined : await entryAt(earlier);
+    const view = entry === undefined ? end.through.view : vouchedBy(entry).own.view;
+    if (view > end.through.view) end = { ...end, through: { ...end.through, view } };
+  }
   const open = async (): Promise<OpenedLedger> => {
-    for (const { repair } of found) await repair?.();
+    const keptPaths = await repair.run();
     for (const chunk of chunks) await chunk.renew(durable);
     if (chunks.length > 0) await disk.syncDirectory(directory);
     const storage = storageOf();
     return {
       storage,
-      repairedBytes: found.at(-1)?.tornBytes ?? 0,
+      repairedBytes: repair.removedBytes,
+      keptPaths,
       entries: readFrom(storage, firstSeqno, lastSeqno),
       entriesFrom: (from) => {
         if (from < storage.firstSeqno || from > lastSeqno + 1)
@@ -146,22 +179,12 @@ export async function inspectLedger(
   return {
     firstSeqno,
     lastSeqno,
-    mayBeDamaged: found.at(-1)?.mayBeDamaged ?? false,
+    end,
+    mayBeDamaged: mayLackEntries(end),
     entriesFrom: (from) => readFrom(reader, from, chunks.length === 0 ? seqno(0) : lastSeqno),
-    entryAt: async (at) => (await reader.read(at, at))[0],
+    entryAt,
     open: () => guarded(OPEN, open),
   };
-}
-
-type RepairOptions = Required<Pick<OpenLedgerOptions, "isIntact" | "snapshot">> & { readonly durable: number };
-
-/** One file of the ledger. Only the last one can need a repair. */
-interface FoundChunk {
-  /** Undefined if the file has no whole entry. */
-  readonly chunk: Chunk | undefined;
-  readonly tornBytes?: number;
-  readonly mayBeDamaged?: boolean;
-  readonly repair?: () => Promise<void>;
 }
 
 async function* readFrom(storage: FileLedger, from: Seqno, last: Seqno): AsyncGenerator<Uint8Array> {
@@ -173,66 +196,45 @@ async function* readFrom(storage: FileLedger, from: Seqno, last: Seqno): AsyncGe
   }
 }
 
+/** Checks the chunks before the tail by their names and sizes, and scans the tail. */
 async function findChunks(
   context: ChunkContext,
-  names: readonly ChunkName[],
-  repair: RepairOptions,
-  neededFrom: number,
-): Promise<FoundChunk[]> {
-  const found: FoundChunk[] = [];
-  for (const [index, name] of names.entries()) {
-    const previous = found.at(-1)?.chunk;
-    if (previous !== undefined && (name.first !== previous.last + 1 || (name.committed && !previous.committed))) {
-      throw new LedgerError(
-        "corrupt",
-        `${name.name} does not follow ${previous.name}, which ends with entry ${previous.last}`,
-      );
-    }
-    const { last = neededFrom, committed } = name;
-    if (committed && last < neededFrom && index < names.length - OPENED_MIN) {
-      found.push({ chunk: new Chunk(context, { ...name, last, end: UNMEASURED }) });
-      continue;
-    }
-    const find = (file: DiskFile) => findChunk(context, name, file, index === names.length - 1, repair);
-    found.push(await withFile(context.disk, `${context.directory}/${name.name}`, find));
+  { durable = seqno(0), isIntact = () => true, snapshot, neededFrom = 0, takesHole }: OpenLedgerOptions,
+): Promise<{ readonly older: Chunk[]; readonly tail: ChunkFile[]; readonly scanned: ScannedTail }> {
+  const { disk, directory } = context;
+  const names = parseChunkNames(await disk.list(directory));
+  let tailStart = names.findLastIndex(({ last }) => last !== undefined) + 1;
+  // No crash damages a finished chunk. So without `takesHole`, its entries are checked when read.
+  if (takesHole === undefined && tailStart < names.length) {
+    const isOpen = (await withFile(disk, `${directory}/${names.at(-1)?.name}`, tableOffsetOf)) === 0;
+    tailStart = names.length - (isOpen ? 1 : 0);
   }
-  const last = found.findLast(({ chunk }) => chunk !== undefined)?.chunk?.last ?? repair.snapshot;
-  if (last < repair.durable)
-    throw new LedgerError("corrupt", `the ledger ends with entry ${last}, but entry ${repair.durable} was durable`);
-  return found;
+  const older: Chunk[] = [];
+  for (const [index, name] of names.slice(0, tailStart + 1).entries()) {
+    const previous = older.at(-1);
+    if (previous !== undefined && (name.first !== previous.last + 1 || (name.committed && !previous.committed)))
+      throw notFollowing(name.name, previous.name, previous.last);
+    if (index === tailStart) break;
+    const { last = neededFrom, committed } = name;
+    const isUnread = committed && last < neededFrom && index < names.length - OPENED_MIN;
+    older.push(isUnread ? new Chunk(context, { ...name, last, end: UNMEASURED }) : await openFinished(context, name));
+  }
+  const tail: ChunkFile[] = [];
+  for (const name of names.slice(tailStart))
+    tail.push({ ...name, file: await ledgerFile(disk, `${directory}/${name.name}`, name.name) });
+  const scan = (checkedFrom: number): Promise<ScannedTail> =>
+    scanTail(tail, older.at(-1)?.last ?? snapshot ?? 0, { durable, isIntact, checkedFrom, suite: takesHole?.suite });
+  const scanned = await scan(takesHole === undefined ? durable + 1 : neededFrom);
+  // The damage may begin earlier than it shows, in the length of an entry that nobody has checked.
+  const isRepeated = takesHole !== undefined && neededFrom > 0 && scanned.end.type !== "whole";
+  return { older, tail, scanned: isRepeated ? await scan(0) : scanned };
 }
 
-async function findChunk(
-  context: ChunkContext,
-  name: ChunkName,
-  file: DiskFile,
-  isLast: boolean,
-  repair: RepairOptions,
-): Promise<FoundChunk> {
-  const size = await file.size();
-  const tableOffset = await tableOffsetOf(file);
-  if (tableOffset !== 0)
-    return { chunk: new Chunk(context, { ...name, last: lastInFinished(name, tableOffset, size), end: tableOffset }) };
-
-  if (name.last !== undefined || !isLast)
-    throw new LedgerError(
-      "corrupt",
-      `${name.name} is an open chunk, but its name or a later file says that it is finished`,
-    );
-  const source: LedgerFile = { name: name.name, size, read: (position, length) => file.read(position, length) };
-  const { positions, end, ends, mayBeDamaged } = await scanOpenChunk(source, { first: name.first, ...repair });
-  const chunk = new Chunk(context, { ...name, last: name.first + positions.count - 1, end, positions });
-  if (positions.count === 0) {
-    // A crash tore its header or its only entry.
-    const remove = async (): Promise<void> => {
-      await chunk.remove();
-      await context.disk.syncDirectory(context.directory);
-    };
-    return { chunk: undefined, tornBytes: size, mayBeDamaged, repair: remove };
-  }
-  const mend = async (): Promise<void> => {
-    if (end < size) await chunk.cut();
-    if (ends) await chunk.finish();
-  };
-  return { chunk, tornBytes: size - end, mayBeDamaged, repair: mend };
+function openFinished(context: ChunkContext, name: ChunkName): Promise<Chunk> {
+  return withFile(context.disk, `${context.directory}/${name.name}`, async (file) => {
+    const end = await tableOffsetOf(file);
+    if (end !== 0) return new Chunk(context, { ...name, last: lastInFinished(name, end, await file.size()), end });
+    const why = "its name or a later file says that it is finished";
+    throw new LedgerError("corrupt", `${name.name} is an open chunk, but ${why}`);
+  });
 }

@@ -214,6 +214,8 @@ export class Ledger {
     readonly service?: ServiceSigner;
     /** @internal Default 1. */
     readonly sealing?: Sealing;
+    /** @internal Names `committedSeqno`, by which a scan tells a hole from a torn write. */
+    readonly namesCommit?: boolean;
   }): SignatureEntry {
     const preimage = this.#tree.rootPreimage();
     const sig = signatureToDer(this.#suite.sign(input.keyPair.privateKey, preimage, "SHA-256"));
@@ -222,6 +224,7 @@ export class Ledger {
     const txId = { view: input.view, seqno: next };
     // The entry is hashed with its flags, so they must be known before it is written.
     const flags = input.endsChunk === true || this.#chunks.shouldEndChunk() ? FLAG_CHUNK_ENDS_AFTER : 0;
+    const committed = this.committedSeqno;
     const writeSet = signatureWriteSet({
       node: input.nodeId,
       view: input.view,
@@ -231,6 +234,7 @@ export class Ledger {
       cert: input.certificatePem,
       tree: this.#tree.serialise(),
       flags,
+      committed: input.namesCommit ? { view: this.#views.viewAt(committed), seqno: committed } : undefined,
       ...(input.service === undefined ? {} : { cose: signCose(this.#suite, input.service, txId, root) }),
     });
     const entry = { view: input.view, seqno: next, writeSet, flags, sealing: input.sealing };

@@ -252,14 +252,13 @@ export class VerifierWalk {
       const decoded = decodes ? decodeEntry(this.#suite, this.#secrets, bytes) : undefined;
       if (decoded !== undefined) this.#stamps?.check(decoded);
       const entry = decoded ?? checkEntry(this.#suite, bytes);
-      entries.checkFlags(entry);
+      entries.handleEntry(entry);
       this.#follow(entry);
       if (this.#isWatched(entry))
         await this.#watcher?.handleEntry(entry.seqno, entry.publicMaps, decoded && timeOf(decoded.writeSet));
       if (yields && decoded !== undefined) yield { entry: decoded, file, offset };
-      entries.advance(entry, bytes.length);
     }
-    entries.checkEnd();
+    await entries.checkEnd();
   }
 
   finish(): LedgerVerified {

@@ -6,7 +6,7 @@ import { LedgerError } from "@sealane/ledger";
 import { type BackedUp, type BackupSource, backUp, backupPlace } from "@sealane/ledger/backup";
 import { ledgerDirectory, missingFromArchives } from "@sealane/ledger/files";
 import { emptyFolderProblem } from "@sealane/ledger/files/internal";
-import { unreadableEnd } from "@sealane/ledger/internal";
+import { mayLackEntries, scanFiles } from "@sealane/ledger/internal";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
 import { errorMessage, seqno } from "@sealane/wire";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
@@ -129,7 +129,10 @@ async function problemsOf(dataDir: string, found: Omit<NodeBackedUp, "ok" | "pro
     problems.push(`${what}. Confirmed writes may be among them. Back up again when the node runs and has a quorum`);
   }
   // A rollback in a running node can disturb one look.
-  const look = (): Promise<string | undefined> => unreadableEnd(ledgerDirectory(join(dataDir, "ledger")));
+  const look = async (): Promise<string | undefined> => {
+    const { end } = await scanFiles(await ledgerDirectory(join(dataDir, "ledger")).files());
+    return end.type !== "whole" && mayLackEntries(end) ? end.file : undefined;
+  };
   const unreadable = (await look()) && (await look());
   if (unreadable !== undefined) {
     const what = `${unreadable} has an unreadable part, and confirmed writes may be in it or after it`;

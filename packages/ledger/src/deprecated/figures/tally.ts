@@ -1,7 +1,7 @@
 /** Adds up the figures of all entries of a ledger. */
 
 import { hex, type MapWrites } from "@sealane/wire";
-import { tableOffsetIn } from "../../chunks/chunk-walk.js";
+import { tableOffsetOf } from "../../chunks/chunk-cursor.js";
 import type { LedgerFile, LedgerSource } from "../../chunks/ledger-source.js";
 import type { SignatureRecord } from "../../entry/signature-record.js";
 import type { DecodedSnapshot } from "../../snapshot/decode-snapshot.js";
@@ -74,7 +74,7 @@ export class Tally {
     for (const file of await source.files()) {
       const entries = this.#files.get(file.name);
       if (entries === undefined) continue;
-      const table = tableOffsetIn(await file.read(0, 8));
+      const table = await tableOffsetOf(file);
       figures.push({
         name: file.name,
         size: file.size,

@@ -341,6 +341,7 @@ export class ReplicatedLog {
       certificatePem: this.state.certificateOf(id) ?? this.#certificate.current.pem,
       endsChunk: this.snapshots.isDue(seqno(this.replica.lastSeqno + 1)),
       sealing: this.#sealing.next([]),
+      namesCommit: true,
     });
     this.#signing.handleSignature(entry.seqno, nowMs);
     this.#replicate(entry, entry.writeSet, nowMs);
