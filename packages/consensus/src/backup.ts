@@ -6,6 +6,7 @@
 import { type NodeId, type Seqno, seqno, type View } from "@sealane/wire";
 import type { AppendEntries } from "@sealane/wire/messages";
 import { isSignature } from "./deprecated/entry.js";
+import type { OwnGap } from "./gap.js";
 import type { Entry } from "./interface.js";
 import type { Membership } from "./membership.js";
 import type { ReplicaState } from "./replica-state.js";
@@ -13,12 +14,14 @@ import type { ReplicaState } from "./replica-state.js";
 export class Backup<E extends Entry> {
   readonly #state: ReplicaState<E>;
   readonly #membership: Membership<E>;
+  readonly #gap: OwnGap<E>;
   /** Whether a primary has continued the log with which this replica started. */
   #hasAppended = false;
 
-  constructor(state: ReplicaState<E>, membership: Membership<E>) {
+  constructor(state: ReplicaState<E>, membership: Membership<E>, gap: OwnGap<E>) {
     this.#state = state;
     this.#membership = membership;
+    this.#gap = gap;
   }
 
   /**
@@ -58,8 +61,7 @@ export class Backup<E extends Entry> {
       }
       // This node may have fetched a snapshot, or the primary may probe after an old NACK. The
       // primary has everything that is committed here.
-      if (state.sender.bounded || !log.configurations.includes(state.id))
-        this.#ack(from, log.commitSeqno, message.round);
+      if (state.sender.bounded || !log.configurations.includes(state.id)) this.#ack(from, log.commitSeqno, message);
       // A primary of a release before 0.5.0 skips the entries of a voter's snapshot only on a NACK.
       if (state.sender.bounded && !this.#hasAppended && message.seqno > message.prevSeqno) this.#nack(from);
       return;
@@ -94,7 +96,7 @@ export class Backup<E extends Entry> {
       if (isSignature(entry)) this.#commitIfPossible(message);
     }
     this.#commitIfPossible(message);
-    this.#ack(from, message.seqno, message.round);
+    this.#ack(from, message.seqno, message);
   }
 
   /**
@@ -125,10 +127,12 @@ export class Backup<E extends Entry> {
    * entries in this log may differ from the primary's. The round shows that this node was still in
    * the primary's view after that round began.
    */
-  #ack(to: NodeId, lastSeqno: Seqno, round: number | undefined): void {
+  #ack(to: NodeId, lastSeqno: Seqno, message: AppendEntries): void {
     const { gate, view } = this.#state;
+    const { round } = message;
+    this.#gap.handleMatch(message, lastSeqno);
     const answer = { view, lastSeqno, success: true, ...(round !== undefined && { round }) };
-    gate.send(to, { type: "append-entries-response", ...answer }, lastSeqno);
+    gate.send(to, { type: "append-entries-response", ...answer, ...this.#gap.announcement }, lastSeqno);
   }
 
   /** Says where this log ends. */
@@ -153,6 +157,10 @@ export class Backup<E extends Entry> {
   #refuse(to: NodeId, view: View, lastSeqno: Seqno): void {
     const { gate, log, sender } = this.#state;
     const after = sender.bounded ? log.lastSeqno : seqno(0);
-    gate.send(to, { type: "append-entries-response", view, lastSeqno, success: false }, after);
+    gate.send(
+      to,
+      { type: "append-entries-response", view, lastSeqno, success: false, ...this.#gap.announcement },
+      after,
+    );
   }
 }

@@ -8,27 +8,37 @@ import {
   type RequestVote,
   type RequestVoteResponse,
 } from "@sealane/wire/messages";
+import type { OwnGap } from "./gap.js";
 import type { Entry } from "./interface.js";
 import type { Membership } from "./membership.js";
 import type { Primary } from "./primary.js";
 import type { ReplicaState } from "./replica-state.js";
 import { FREE_VIEWS } from "./timing/view-allowance.js";
+import { elects, reaches, type VoteMark } from "./votes.js";
 
 export class Elections<E extends Entry> {
   readonly #state: ReplicaState<E>;
   readonly #membership: Membership<E>;
   readonly #primary: Primary<E>;
+  readonly #gap: OwnGap<E>;
 
-  constructor(state: ReplicaState<E>, membership: Membership<E>, primary: Primary<E>) {
+  constructor(state: ReplicaState<E>, membership: Membership<E>, primary: Primary<E>, gap: OwnGap<E>) {
     this.#state = state;
     this.#membership = membership;
     this.#primary = primary;
+    this.#gap = gap;
   }
 
   /** Whether this replica may stand for election (docs/spec/consensus.md §9.1). */
   get mayCampaign(): boolean {
     const { log, isRetiredCommitted, view } = this.#state;
+    // The lost entries may name other nodes, and none is there to vouch for this log.
+    if (this.#ownMark === "known" && this.#state.isAlone) return false;
     return !isRetiredCommitted && log.ticking && log.configurations.newest !== undefined && view < VIEW_MAX;
+  }
+
+  get #ownMark(): VoteMark {
+    return this.#gap.markFor(this.#state.log.lastCommittable);
   }
 
   /** The process of a node seems to have ended (docs/spec/consensus.md §9.10). */
@@ -57,7 +67,7 @@ export class Elections<E extends Entry> {
   #startPreVote(): void {
     this.#state.becomePreVoteCandidate();
     this.#requestVotes(ELECTION_PRE_VOTE);
-    this.#addVote(this.#state.id);
+    this.#addVote(this.#state.id, this.#ownMark);
   }
 
   #startElection(): void {
@@ -73,7 +83,7 @@ export class Elections<E extends Entry> {
 
   /** Counts this candidate's own vote once it is durable: a restart could otherwise forget it. */
   countOwnVote(): void {
-    if (this.#state.gate.hardStateDurable) this.#addVote(this.#state.id);
+    if (this.#state.gate.hardStateDurable) this.#addVote(this.#state.id, this.#ownMark);
   }
 
   #requestVotes(election: ElectionType): void {
@@ -88,11 +98,11 @@ export class Elections<E extends Entry> {
     }
   }
 
-  /** A candidate wins with a majority in every active configuration. */
-  #addVote(from: NodeId): void {
-    this.#state.addVote(from);
+  /** A candidate wins when every active configuration has elected it. */
+  #addVote(from: NodeId, mark: VoteMark): void {
+    this.#state.addVote(from, mark);
     const { log, role, votes } = this.#state;
-    if (!log.configurations.everyQuorum((node) => votes.has(node))) return;
+    if (!log.configurations.every((each) => elects(each, votes))) return;
     if (role === "pre-vote-candidate") this.#startElection();
     else if (role === "candidate") this.becomePrimary();
   }
@@ -111,6 +121,7 @@ export class Elections<E extends Entry> {
     for (const [node, peer] of peers) {
       peer.matchSeqno = seqno(0);
       peer.round = undefined;
+      delete peer.fill;
       peer.sentSeqno = log.lastSeqno;
       state.sender.forget(peer);
       state.sendAppendEntries(node, peer);
@@ -143,13 +154,15 @@ export class Elections<E extends Entry> {
     if (state.view < message.view) state.becomeAwareOfNewView(message.view);
     const regular = election !== ELECTION_PRE_VOTE;
     const free = state.primary === undefined && (state.votedFor === undefined || state.votedFor === from);
-    const granted = this.#isUpToDate(message) && (regular ? free : state.allowance.admitsNext(state.view, state.nowMs));
+    const candidate = { view: message.viewOfLastCommittableSeqno, seqno: message.lastCommittableSeqno };
+    const isUpToDate = reaches(candidate, state.log.lastCommittable);
+    const granted = isUpToDate && (regular ? free : state.allowance.admitsNext(state.view, state.nowMs));
     if (granted && regular) {
       state.timer.restart(state.nowMs);
       state.setHardState(state.view, from);
     }
     if (granted && !regular) this.#giveWayTo(from);
-    this.#reply(from, granted, election);
+    this.#reply(from, granted, election, granted ? this.#gap.markFor(candidate) : undefined);
   }
 
   /**
@@ -175,18 +188,14 @@ export class Elections<E extends Entry> {
     return refuses && (role === "primary" || contact.isRecent(nowMs));
   }
 
-  /** Whether the candidate's last signature is at least as new as the one here. */
-  #isUpToDate({ lastCommittableSeqno, viewOfLastCommittableSeqno }: RequestVote): boolean {
-    const own = this.#state.log.lastCommittableSeqno;
-    const viewOfOwn = this.#state.log.viewOf(own);
-    return (
-      viewOfLastCommittableSeqno > viewOfOwn ||
-      (viewOfLastCommittableSeqno === viewOfOwn && lastCommittableSeqno >= own)
-    );
-  }
-
-  #reply(to: NodeId, granted: boolean, election: ElectionType): void {
-    this.#state.send(to, { type: "request-vote-response", view: this.#state.view, granted, election });
+  #reply(to: NodeId, granted: boolean, election: ElectionType, gap?: VoteMark): void {
+    this.#state.send(to, {
+      type: "request-vote-response",
+      view: this.#state.view,
+      granted,
+      election,
+      ...(gap && { gap }),
+    });
   }
 
   /** Counts the answer to a request for a vote (docs/spec/consensus.md §9.8). */
@@ -195,7 +204,7 @@ export class Elections<E extends Entry> {
     const awaited = message.election === ELECTION_PRE_VOTE ? "pre-vote-candidate" : "candidate";
     if (role !== awaited || peers.get(from) === undefined) return;
     if (message.view > view) this.#state.becomeAwareOfNewView(message.view);
-    else if (message.view === view && message.granted) this.#addVote(from);
+    else if (message.view === view && message.granted) this.#addVote(from, message.gap);
   }
 
   /** Stands for election at once, because the primary has chosen this node as its successor. */

@@ -64,7 +64,10 @@ export interface HardState {
 export interface Gap {
   /** The view of the node when it found the loss. No lost entry has a later one. */
   readonly view: View;
-  /** The last signature that the node knows to have had or to be committed, or 0.0. */
+  /**
+   * The last signature that the node lacks, and knows to have had or to be committed. It is 0.0 if
+   * the node knows of none, as after a write that may only be torn.
+   */
   readonly had: TxId;
 }
 
@@ -144,8 +147,8 @@ export interface SecondEntry {
 export interface ReplicaOptions<E extends Entry = Entry> {
   readonly id: NodeId;
   /**
-   * Returns a uniformly random integer from 0 to `max`, both included. Only the election timer uses
-   * it.
+   * Returns a uniformly random integer from 0 to `max`, both included. The election timer uses it.
+   * A replica that starts with a gap also draws a nonce of 32 bits.
    */
   readonly random: (max: number) => number;
   readonly durability: Durability;

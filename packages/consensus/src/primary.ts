@@ -48,7 +48,7 @@ export class Primary<E extends Entry> {
     sender.batch.update();
     for (const [, peer] of peers) {
       const window = sender.windowOf(peer);
-      if (window?.load === "failed") window.load = undefined;
+      window?.handleHeartbeat();
       // A backup without windows ignores a probe below its commit seqno, but answers this one.
       if (window?.interruptedAt !== undefined && nowMs - peer.lastAckMs >= options.patienceMs)
         peer.sentSeqno = window.interruptedAt;
@@ -97,6 +97,7 @@ export class Primary<E extends Entry> {
       this.#state.becomeAwareOfNewView(message.view);
       return;
     }
+    this.#noteGap(peer, message.gapNonce);
     if (!message.success) {
       const { sentSeqno } = peer;
       this.#goBack(peer, message);
@@ -116,6 +117,16 @@ export class Primary<E extends Entry> {
       this.updateCommit();
     }
     if (this.#state.role === "primary" && sender.bounded) this.#sendBacklog(from, peer);
+  }
+
+  /**
+   * A peer with a gap has restarted before it sent this nonce. So it has acknowledged nothing
+   * beyond the present end of this log (docs/spec/consensus.md §9.11).
+   */
+  #noteGap(peer: PeerProgress, nonce: number | undefined): void {
+    if (nonce === peer.fill?.nonce) return;
+    if (nonce === undefined) delete peer.fill;
+    else peer.fill = { nonce, seqno: this.#state.log.lastSeqno };
   }
 
   /** Makes room in a peer's window after an ACK, and ends a probe (docs/spec/consensus.md §7.7). */
@@ -142,10 +153,13 @@ export class Primary<E extends Entry> {
 
   /**
    * Chooses where to continue after a NACK. A NACK is only a hint, because it may be old. It never
-   * shows that a peer holds an entry, so it does not change `matchSeqno`.
+   * shows that a peer holds an entry, so it never raises `matchSeqno`.
    */
-  #goBack(peer: PeerProgress, { view, lastSeqno }: AppendEntriesResponse): void {
+  #goBack(peer: PeerProgress, { view, lastSeqno, gapNonce }: AppendEntriesResponse): void {
     const match = this.#state.log.highestPossibleMatch(view, lastSeqno);
+    // The peer's disk may have lost entries, or gone back. If the NACK is only old, the next ACK
+    // says so. CCF's rule stays for a replica without windows, whose peer has reported no gap.
+    if (this.#state.sender.bounded || gapNonce !== undefined) peer.matchSeqno = seqno(Math.min(peer.matchSeqno, match));
     peer.sentSeqno = seqno(Math.max(Math.min(match, peer.sentSeqno), peer.matchSeqno));
     // A peer whose owner refused an entry (`ReplicaOptions.take`) has dropped its unsigned entries,
     // even those it has acknowledged. It still holds every signature, so `matchSeqno` remains right

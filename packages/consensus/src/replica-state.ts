@@ -19,6 +19,7 @@ import { ElectionTimer } from "./timing/election-timer.js";
 import { PrimaryContact } from "./timing/primary-contact.js";
 import { ReadLease } from "./timing/read-lease.js";
 import { ViewAllowance } from "./timing/view-allowance.js";
+import type { VoteMark } from "./votes.js";
 
 /** A number of entries. */
 const UNCOMMITTED_MAX = 10_000;
@@ -65,7 +66,7 @@ export class ReplicaState<E extends Entry> {
    */
   #primary: NodeId | undefined;
   /** Invariant: empty unless this node is a candidate. */
-  readonly #votes = new Set<NodeId>();
+  readonly #votes = new Map<NodeId, VoteMark>();
   /** The last round that this primary has begun in its view. */
   #round: Round | undefined;
   /** Whether this node may still truncate its log once, after a proven conflict. */
@@ -125,7 +126,7 @@ export class ReplicaState<E extends Entry> {
   }
 
   /** Who has voted for this candidate, including itself. */
-  get votes(): ReadonlySet<NodeId> {
+  get votes(): ReadonlyMap<NodeId, VoteMark> {
     return this.#votes;
   }
 
@@ -156,6 +157,12 @@ export class ReplicaState<E extends Entry> {
   setHardState(view: View, votedFor: NodeId | undefined): void {
     if (view === this.view && votedFor === this.votedFor) return;
     this.#hardState = { ...this.#hardState, view, votedFor };
+    this.gate.hardStateSet();
+  }
+
+  endGap(): void {
+    const { gap: _, ...rest } = this.#hardState;
+    this.#hardState = rest;
     this.gate.hardStateSet();
   }
 
@@ -199,8 +206,8 @@ export class ReplicaState<E extends Entry> {
     this.#become("candidate", undefined);
   }
 
-  addVote(from: NodeId): void {
-    this.#votes.add(from);
+  addVote(from: NodeId, mark: VoteMark): void {
+    this.#votes.set(from, mark);
   }
 
   becomePrimary(): void {

@@ -6,6 +6,7 @@
  *   - `backup.ts`: receive entries (docs/spec/consensus.md §8)
  *   - `primary.ts`: append, send and commit entries (docs/spec/consensus.md §6 and §7)
  *   - `elections.ts`: vote, win and step down (docs/spec/consensus.md §9)
+ *   - `gap.ts`: vote after a loss of entries (docs/spec/consensus.md §9.11)
  *   - `membership.ts`: add and remove nodes (docs/spec/consensus.md §10 and §11)
  *   - `reads.ts`: answer linearizable reads (not in CCF)
  *   - `transfer.ts`: hand over to a chosen primary (not in CCF)
@@ -17,6 +18,7 @@ import type { ConsensusMessage } from "@sealane/wire/messages";
 import { assert } from "./assert.js";
 import { Backup } from "./backup.js";
 import { Elections } from "./elections.js";
+import { OwnGap } from "./gap.js";
 import type {
   Configuration,
   Entry,
@@ -45,6 +47,8 @@ const GAP_HEARTBEATS_MAX = 2;
 /** What a primary knows about another node. Times are those of the owner's clock. */
 export interface PeerState extends Readonly<PeerProgress> {
   readonly node: NodeId;
+  /** Set while the node refuses the entries after this one again and again. It needs windows. */
+  readonly refusesAfter?: Seqno;
 }
 
 /**
@@ -64,16 +68,18 @@ export class Replica<E extends Entry = Entry> {
   readonly #elections: Elections<E>;
   readonly #transfers: Transfers<E>;
   readonly #reads: Reads<E>;
+  readonly #gap: OwnGap<E>;
   #clockStarted = false;
 
   constructor(options: ReplicaOptions<E>) {
     this.#state = new ReplicaState(options);
     this.#membership = new Membership(this.#state);
+    this.#gap = new OwnGap(this.#state);
     this.#transfers = new Transfers(this.#state);
     this.#reads = new Reads(this.#state);
     this.#primary = new Primary(this.#state, this.#membership);
-    this.#backup = new Backup(this.#state, this.#membership);
-    this.#elections = new Elections(this.#state, this.#membership, this.#primary);
+    this.#backup = new Backup(this.#state, this.#membership, this.#gap);
+    this.#elections = new Elections(this.#state, this.#membership, this.#primary, this.#gap);
     if (options.nowMs !== undefined) this.#setClock(options.nowMs);
     this.#membership.refreshPeers();
     if (options.restored !== undefined) this.#state.announce();
@@ -187,7 +193,10 @@ export class Replica<E extends Entry = Entry> {
 
   /** What this primary knows about its peers, in ascending order of their ids. */
   get peers(): readonly PeerState[] {
-    return Array.from(this.#state.peers, ([node, progress]) => ({ node, ...progress }));
+    return Array.from(this.#state.peers, ([node, progress]) => {
+      const refusesAfter = this.#state.sender.windowOf(progress)?.refusesAfter;
+      return { node, ...progress, ...(refusesAfter !== undefined && { refusesAfter }) };
+    });
   }
 
   /**
@@ -315,6 +324,7 @@ export class Replica<E extends Entry = Entry> {
    * message until everything that it depends on is durable.
    */
   #endInput(): void {
+    this.#gap.settle();
     const { gate, hardState, log, outputs } = this.#state;
     this.#state.announce();
     this.#reads.settle();

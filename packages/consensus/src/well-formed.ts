@@ -16,6 +16,7 @@ export function isWellFormed(message: ConsensusMessage): boolean {
         isSeqno(message.seqno) &&
         isSeqno(message.commitSeqno) &&
         isRound(message.round) &&
+        (message.fill === undefined || isSeqno(message.fill.seqno)) &&
         message.prevSeqno <= message.seqno &&
         // All entries have one view. It is not before the view of the previous entry, and not after
         // the sender's.

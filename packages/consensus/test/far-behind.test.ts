@@ -77,6 +77,26 @@ describe("after a refusal", () => {
     expect(beat()).toBe("2-2");
   });
 
+  test("a peer that keeps refusing gets one message at a time, ever more rarely, until it takes it", () => {
+    const { node, nack, ack, beat } = primary();
+    const refusesAfter = () => node.replica.peers[0].refusesAfter;
+    nack(2);
+    const tries = [];
+    for (let count = 0, beats = 0, sent = ack(2); count < 9; beats += 1, sent = beat()) {
+      if (sent === "2-2") sent = ack(2);
+      if (sent === "") continue;
+      tries.push(`${beats}: ${sent}`);
+      nack(2);
+      [count, beats] = [count + 1, 0];
+    }
+    const whole = "2-3 3-4 4-5 5-6";
+    const paused = [4, 8, 16, 32, 64, 64].map((beats) => `${beats}: 2-3`);
+    expect(tries).toEqual([`0: ${whole}`, `1: ${whole}`, `1: ${whole}`, ...paused]);
+    expect(refusesAfter()).toBe(2);
+    ack(2);
+    expect([ack(3), refusesAfter()]).toEqual(["3-4 4-5 5-6 6-7", undefined]);
+  });
+
   test("a probe that gets no answer gives way to a question that every backup answers", () => {
     const { nack, beat } = primary();
     nack(2);

@@ -122,7 +122,12 @@ export class Configurations {
    * configuration.
    */
   everyQuorum(holds: (node: NodeId) => boolean): boolean {
-    return this.#list.length > 0 && this.#list.every(({ nodes }) => nodes.filter(holds).length >= quorum(nodes.length));
+    return this.every(({ nodes }) => nodes.filter(holds).length >= quorum(nodes.length));
+  }
+
+  /** Whether `holds` is true for every configuration. False if there is none. */
+  every(holds: (configuration: Configuration) => boolean): boolean {
+    return this.#list.length > 0 && this.#list.every(holds);
   }
 }
 

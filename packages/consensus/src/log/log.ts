@@ -87,6 +87,11 @@ export class Log {
     return this.committable.last ?? this.#commitSeqno;
   }
 
+  /** Elections compare logs by this. Unsigned entries do not count, as they are dropped anyway. */
+  get lastCommittable(): TxId {
+    return { view: this.viewOf(this.lastCommittableSeqno), seqno: this.lastCommittableSeqno };
+  }
+
   /** The view of an entry, or 0 if the log does not hold it. */
   viewOf(seqno: Seqno): View {
     return seqno > this.#lastSeqno ? view(0) : this.history.viewAt(seqno);

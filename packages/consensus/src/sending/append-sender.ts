@@ -77,7 +77,7 @@ export class AppendSender {
     const messages: AppendEntries[] = [];
     peer.sentSeqno = seqno(start - 1);
     while (this.hasNext(peer)) messages.push(this.#next(peer, sizes, lastSeqno, view, round));
-    return messages.length > 0 ? messages : [this.#range(start, peer.sentSeqno, view, round)];
+    return messages.length > 0 ? messages : [this.#range(peer, start, peer.sentSeqno, view, round)];
   }
 
   /** Begins a load, if the peer needs one and has room for it. Each peer has one at a time. */
@@ -87,7 +87,7 @@ export class AppendSender {
     const window = from > lastSeqno ? undefined : this.windowOf(peer);
     if (window === undefined || window.load !== undefined) return undefined;
     const bytesMax = this.#room(peer);
-    if (bytesMax < LOAD_FRACTION_MIN * this.#limits.inFlightBytesMax || !this.#needsLoad(from)) return undefined;
+    if (bytesMax < LOAD_FRACTION_MIN * this.#capacity(window) || !this.#needsLoad(from)) return undefined;
     window.load = ++this.#lastToken;
     // Under writes, a load that ended where the memory begins would never reach it.
     return { token: window.load, from, through: from > commitSeqno ? lastSeqno : commitSeqno, bytesMax };
@@ -109,7 +109,14 @@ export class AppendSender {
   /** How many more bytes the window takes. */
   #room(peer: PeerProgress): number {
     const window = this.windowOf(peer);
-    return window?.interruptedAt === undefined ? this.#limits.inFlightBytesMax - (window?.bytes ?? 0) : 0;
+    if (window === undefined) return Number.POSITIVE_INFINITY;
+    return window.isStreaming ? this.#capacity(window) - window.bytes : 0;
+  }
+
+  /** A peer that keeps refusing entries gets only as many as fit into one message. */
+  #capacity({ refusesAfter }: SendWindow): number {
+    const { inFlightBytesMax, messageBytesMax } = this.#limits;
+    return refusesAfter === undefined ? inFlightBytesMax : Math.min(inFlightBytesMax, messageBytesMax);
   }
 
   #needsLoad(at: Seqno): boolean {
@@ -125,7 +132,7 @@ export class AppendSender {
     // A message of unknown size fills the window.
     this.windowOf(peer)?.handleSent(end, Number.isFinite(bytes) ? bytes : this.#limits.inFlightBytesMax);
     peer.sentSeqno = end;
-    return this.#range(start, end, view, round);
+    return this.#range(peer, start, end, view, round);
   }
 
   /**
@@ -141,7 +148,7 @@ export class AppendSender {
     return end <= start ? end : sizes.fitting(start, end, this.#limits.messageBytesMax);
   }
 
-  #range(start: Seqno, end: Seqno, view: View, round: Round | undefined): AppendEntries {
+  #range({ fill }: PeerProgress, start: Seqno, end: Seqno, view: View, round: Round | undefined): AppendEntries {
     const prevSeqno = seqno(start - 1);
     return {
       type: "append-entries",
@@ -152,6 +159,7 @@ export class AppendSender {
       commitSeqno: this.#log.commitSeqno,
       viewOfSeqno: this.#log.viewOf(end),
       ...(round && { round: round.number }),
+      ...(fill && { fill }),
     };
   }
 }

@@ -4,6 +4,7 @@
  * configuration, because removed nodes still get entries.
  */
 import { type NodeId, type Seqno, seqno } from "@sealane/wire";
+import type { AppendEntries } from "@sealane/wire/messages";
 import { ascending } from "../log/configurations.js";
 
 export interface PeerProgress {
@@ -15,6 +16,8 @@ export interface PeerProgress {
   lastAckMs: number;
   /** The last round that the node has confirmed in this view. */
   round: Round | undefined;
+  /** Set while the node says that it has a gap. Each message to it carries this answer. */
+  fill?: NonNullable<AppendEntries["fill"]>;
 }
 
 /**

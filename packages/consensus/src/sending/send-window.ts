@@ -6,8 +6,23 @@
  * entries leave without waiting for an answer, until the window is full. After a NACK it probes:
  * only heartbeats leave, until the peer has confirmed where its log ends. So the NACKs of all the
  * messages that followed a lost one cause one repetition, and not one each.
+ *
+ * A peer may refuse the same entries each time. The window then pauses before each repetition, and
+ * the pause doubles.
  */
 import type { Seqno } from "@sealane/wire";
+
+/** Fewer refusals at one place may only be lost messages. */
+const REFUSALS_MIN = 3;
+/** A peer that is well again waits for at most this many heartbeats. */
+const PAUSE_HEARTBEATS_MAX = 64;
+
+/** The peer has refused one of the entries in `(after, through]`, so many times in a row. */
+interface Refusals {
+  readonly after: Seqno;
+  readonly through: Seqno;
+  readonly count: number;
+}
 
 interface Flight {
   /** The last entry of the message. */
@@ -24,6 +39,9 @@ export class SendWindow {
   #interruptedAt: Seqno | undefined;
   /** Where the last probe began. */
   #probedAt: Seqno | undefined;
+  #refusals: Refusals | undefined;
+  /** No entry leaves for this many heartbeats. */
+  #pauseHeartbeats = 0;
   /** The token of the open `load` output. A failed load waits for the next heartbeat. */
   load: number | "failed" | undefined;
 
@@ -36,6 +54,21 @@ export class SendWindow {
     return this.#interruptedAt;
   }
 
+  /** Whether entries may leave, if there is room. */
+  get isStreaming(): boolean {
+    return this.#interruptedAt === undefined && this.#pauseHeartbeats === 0;
+  }
+
+  /** The last entry before those that the peer keeps refusing. */
+  get refusesAfter(): Seqno | undefined {
+    return this.#refusals !== undefined && this.#refusals.count >= REFUSALS_MIN ? this.#refusals.after : undefined;
+  }
+
+  handleHeartbeat(): void {
+    if (this.load === "failed") this.load = undefined;
+    if (this.#pauseHeartbeats > 0) this.#pauseHeartbeats -= 1;
+  }
+
   handleSent(seqno: Seqno, bytes: number): void {
     this.#flights.push({ seqno, bytes });
     this.#bytes += bytes;
@@ -44,6 +77,9 @@ export class SendWindow {
   handleAcknowledged(seqno: Seqno): void {
     const open = this.#flights.findIndex((flight) => flight.seqno > seqno);
     for (const { bytes } of this.#flights.splice(0, open < 0 ? this.#flights.length : open)) this.#bytes -= bytes;
+    if (this.#refusals === undefined || seqno < this.#refusals.through) return;
+    this.#refusals = undefined;
+    this.#pauseHeartbeats = 0;
   }
 
   /**
@@ -53,6 +89,7 @@ export class SendWindow {
    * that a peer which always refuses an entry causes no busy loop.
    */
   probe(at: Seqno, sent: Seqno): boolean {
+    if (this.#interruptedAt === undefined && this.#bytes > 0 && sent > at) this.#countRefusal(at, sent);
     this.#interruptedAt ??= sent;
     const isNew = at !== this.#probedAt;
     this.#probedAt = at;
@@ -69,5 +106,11 @@ export class SendWindow {
     this.resume();
     this.#flights = [];
     this.#bytes = 0;
+  }
+
+  #countRefusal(after: Seqno, through: Seqno): void {
+    const count = this.#refusals?.after === after ? this.#refusals.count + 1 : 1;
+    this.#refusals = { after, through, count };
+    this.#pauseHeartbeats = count < REFUSALS_MIN ? 0 : Math.min(2 ** (count - 1), PAUSE_HEARTBEATS_MAX);
   }
 }

@@ -17,6 +17,14 @@ interface CommitPoint {
   readonly view: number;
 }
 
+/** Each of these excuses a network from some checks (docs/spec/consensus.md §15). */
+interface Circumstances {
+  /** A NACK may lower `matchSeqno`. */
+  readonly hasWindows?: boolean;
+  /** Disks lose durable entries, so a majority need not hold what is committed. */
+  readonly hasGaps?: boolean;
+}
+
 export class Invariants {
   /** The primary of each view. A view never has two, not even one after the other. */
   readonly #leaders = new Map<number, NodeId>();
@@ -28,13 +36,15 @@ export class Invariants {
   /** Invariant: both the seqnos and the views ascend. */
   readonly #commitPoints: CommitPoint[] = [];
   readonly #service: boolean;
+  readonly #circumstances: Circumstances;
   #checks = 0;
 
   /**
    * @param start - With `fiat`, the nodes have a configuration that no entry contains. That breaks
    * the invariants of single nodes, so they are not checked.
    */
-  constructor(start: "service" | "fiat" = "service") {
+  constructor(start: "service" | "fiat" = "service", circumstances: Circumstances = {}) {
+    this.#circumstances = circumstances;
     this.#service = start === "service";
   }
 
@@ -77,12 +87,13 @@ export class Invariants {
     const changed = nodes.filter((node) => this.hasChanged(node));
     if (changed.length === 0) return;
     this.#checks += 1;
+    const { hasWindows = false, hasGaps = false } = this.#circumstances;
     for (const node of changed) {
       if (this.#service) checkNode(node);
       this.#checkCommitted(node);
       this.#checkLeader(node);
       const before = this.#before.get(node.id);
-      if (before !== undefined) checkStep(before, node);
+      if (before !== undefined) checkStep(before, node, hasWindows || hasGaps);
       this.#before.set(node.id, remember(node));
     }
     for (const node of nodes) this.#checkCompleteness(node);
@@ -90,7 +101,7 @@ export class Invariants {
       for (const b of nodes) if (b !== a && (!changed.includes(b) || a.id < b.id)) checkPair(a, b);
       for (const b of resting) checkPair(a, b);
     }
-    checkTogether(nodes, resting);
+    if (!hasGaps) checkTogether(nodes, resting);
   }
 
   /**

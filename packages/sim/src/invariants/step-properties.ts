@@ -42,7 +42,7 @@ export function remember({ replica, log }: Observed): Remembered {
   };
 }
 
-export function checkStep(before: Remembered, node: Observed): void {
+export function checkStep(before: Remembered, node: Observed, matchesMayFall = false): void {
   const { id, replica, log } = node;
   if (replica.commitSeqno < before.commitSeqno) fail("MonotonicCommitIndexProp", id);
   if (replica.view < before.view) fail("MonotonicTermProp", id);
@@ -56,7 +56,7 @@ export function checkStep(before: Remembered, node: Observed): void {
   }
   checkLogChange(before, node);
   if (before.role === "primary" && replica.role === "primary" && before.view === replica.view)
-    checkPrimary(before, node);
+    checkPrimary(before, node, matchesMayFall);
 }
 
 /**
@@ -78,8 +78,8 @@ function checkLogChange(before: Remembered, { id, replica, log }: Observed): voi
 }
 
 /** MonotonicMatchIndexProp and NeverCommitEntryPrevTermsProp, while a node stays primary. */
-function checkPrimary(before: Remembered, { id, replica, log }: Observed): void {
-  for (const { node, matchSeqno } of replica.peers) {
+function checkPrimary(before: Remembered, { id, replica, log }: Observed, matchesMayFall: boolean): void {
+  for (const { node, matchSeqno } of matchesMayFall ? [] : replica.peers) {
     if (matchSeqno < (before.matches.get(node) ?? 0)) fail("MonotonicMatchIndexProp", `${id} of ${node}`);
   }
   if (replica.commitSeqno > before.commitSeqno && log.viewAt(replica.commitSeqno) !== replica.view) {

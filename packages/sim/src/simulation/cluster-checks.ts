@@ -37,7 +37,7 @@ interface Watched extends Observed {
 }
 
 export class ClusterChecks implements NodeObserver {
-  readonly invariants = new Invariants();
+  readonly invariants = new Invariants("service", { hasWindows: true });
   readonly #entries = new EntryReader();
   readonly #window = new StateWindow();
   readonly #invariant: StateInvariant | undefined;

@@ -35,7 +35,7 @@ const GUARD = "if (!this.#isNewFollower) return false;";
 export const FAULTS: readonly Fault[] = [
   fault("B1 elections", "votes are counted in the union of the configurations", [
     "elections",
-    "if (!log.configurations.everyQuorum((node) => votes.has(node))) return;",
+    "if (!log.configurations.every((each) => elects(each, votes))) return;",
     `if (log.configurations.nodes.filter((node) => votes.has(node)).length < ${UNION}) return;`,
   ]),
   fault("B1 commit", "acknowledgements are counted in the union of the configurations", [

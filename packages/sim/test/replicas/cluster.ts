@@ -3,8 +3,9 @@
  * random, and after each one it checks the invariants of docs/spec/consensus.md §15.
  */
 import { type Durability, type HardState, type Input, type Output, Replica, replayLog } from "@sealane/consensus";
-import { type NodeId, type Seqno, seqno, view } from "@sealane/wire";
+import { type NodeId, type Seqno, seqno, type TxId, view } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
+import { reaches } from "../../../consensus/src/votes.js";
 import { Invariants } from "../../src/invariants/invariants.js";
 import { ObservedLog } from "../../src/invariants/observed-log.js";
 import { checkRead } from "../../src/invariants/reads.js";
@@ -14,8 +15,10 @@ import { SeededRandom } from "../../src/random.js";
 const ELECTION_TIMEOUT_MS = 100;
 const HEARTBEAT_MS = 10;
 const IN_FLIGHT_MAX = 200;
-const SETTLE_ROUNDS_MAX = 400;
+/** Without pre-votes, it takes many elections until all nodes vote for the same one. */
+const SETTLE_ROUNDS_MAX = 2_000;
 const SETTLE_STEPS = 250;
+const NO_ENTRY: TxId = { view: view(0), seqno: seqno(0) };
 
 export interface ClusterOptions {
   readonly seed: number;
@@ -39,6 +42,8 @@ export interface ClusterOptions {
   readonly deafPrimaries?: boolean;
   /** Nodes use leases for reads, and clocks drift by up to this factor. */
   readonly leaseDrift?: number;
+  /** Disks may lose acknowledged entries, so that their nodes start with gaps. */
+  readonly gaps?: boolean;
 }
 
 /**
@@ -48,17 +53,47 @@ type DiskRequest =
   | { readonly type: "append"; readonly entries: readonly StoredEntry[] }
   | { readonly type: "truncate"; readonly to: Seqno }
   | { readonly type: "hard-state"; readonly hardState: HardState }
+  | { readonly type: "commit"; readonly seqno: Seqno }
   | { readonly type: "token"; readonly token: number };
 
 class Disk {
   ledger: StoredEntry[] = [];
   hardState: HardState = { view: view(0), votedFor: undefined };
   requests: DiskRequest[] = [];
+  /** The last signature that the ledger had when the hard state was stored. */
+  noted = NO_ENTRY;
+  /** The last commit of a reconfiguration. It is stored only with `gaps`. */
+  commitSeqno = 0;
 
   carryOut(request: DiskRequest): void {
     if (request.type === "append") this.ledger.push(...request.entries);
     if (request.type === "truncate") this.ledger.length = Math.min(this.ledger.length, request.to);
-    if (request.type === "hard-state") this.hardState = request.hardState;
+    if (request.type === "commit") [this.commitSeqno, this.noted] = [request.seqno, this.lastSignature];
+    if (request.type === "truncate" && request.to < this.noted.seqno) this.noted = this.lastSignature;
+    if (request.type === "hard-state") [this.hardState, this.noted] = [request.hardState, this.lastSignature];
+  }
+
+  get lastSignature(): TxId {
+    const { view, seqno } = this.ledger.findLast(({ isSignature }) => isSignature) ?? NO_ENTRY;
+    return { view, seqno };
+  }
+
+  holds({ view, seqno }: TxId): boolean {
+    return this.ledger[seqno - 1]?.view === view;
+  }
+
+  /** What a start knows to be missing, if the ledger ends after `length` entries. */
+  missingAfter(length: number): TxId {
+    const before = this.hardState.gap?.had ?? NO_ENTRY;
+    return this.noted.seqno > length && reaches(this.noted, before) ? this.noted : before;
+  }
+
+  /** Loses all but `length` entries, and records the gap as a host does. */
+  lose(length: number): void {
+    const gap = { view: this.hardState.view, had: this.missingAfter(length) };
+    this.ledger.length = length;
+    this.commitSeqno = Math.min(this.commitSeqno, length);
+    this.carryOut({ type: "hard-state", hardState: { ...this.hardState, gap } });
   }
 }
 
@@ -88,7 +123,7 @@ interface InFlight {
 }
 
 export class Cluster {
-  readonly invariants = new Invariants();
+  readonly invariants: Invariants;
   readonly #options: ClusterOptions;
   readonly #random: SeededRandom;
   readonly #nodes = new Map<NodeId, Node>();
@@ -107,9 +142,15 @@ export class Cluster {
   transfers = 0;
   /** How often a removed node became a member again. */
   returns = 0;
+  /** How often a disk has lost a committed entry. */
+  losses = 0;
+  /** The nodes that have ever had each signature on their disks. */
+  readonly #holders = new Map<StoredEntry, Set<Node>>();
 
   constructor(options: ClusterOptions) {
     this.#options = options;
+    const circumstances = { hasWindows: options.inFlightBytesMax !== undefined, hasGaps: options.gaps === true };
+    this.invariants = new Invariants("service", circumstances);
     this.#random = new SeededRandom(options.seed);
     const members = Array.from({ length: options.replicas }, () => this.#addNode());
     const [first] = members;
@@ -136,9 +177,11 @@ export class Cluster {
 
   /**
    * Causes random events. Only a complete removal makes a spare, so with spares it settles often.
+   * @param lossChance - How likely a disk loses its end before a step. It needs `gaps`.
    */
-  run(steps: number): void {
+  run(steps: number, lossChance = 0): void {
     for (let step = 1; step <= steps; step++) {
+      if (lossChance > 0 && this.#random.chance(lossChance)) this.#loseTail(this.#random.pick(this.nodes));
       this.step();
       if (this.#options.spares === true && step % SETTLE_STEPS === 0) this.settle();
     }
@@ -193,7 +236,8 @@ export class Cluster {
       this.#read(primary);
     }
     const states = this.nodes.map(
-      ({ id, replica }) => `${id.slice(0, 2)} ${replica.role} ${replica.view}.${replica.lastSeqno}`,
+      ({ id, replica, disk }) =>
+        `${id.slice(-2)} ${replica.role} ${replica.view}.${replica.lastSeqno} ${JSON.stringify(disk.hardState.gap ?? "")}`,
     );
     throw new Error(`no progress without faults: ${states.join("; ")}`);
   }
@@ -209,6 +253,7 @@ export class Cluster {
       const other = this.#nodes.get(id);
       return (
         other !== undefined &&
+        other.disk.hardState.gap === undefined &&
         other.replica.view === replica.view &&
         other.replica.commitSeqno === replica.commitSeqno &&
         other.log.length === log.length &&
@@ -277,6 +322,7 @@ export class Cluster {
   }
 
   #carryOut(node: Node, output: Output<StoredEntry>): void {
+    const hasGaps = this.#options.gaps === true;
     switch (output.type) {
       case "append":
         node.log.append(...output.entries);
@@ -287,8 +333,14 @@ export class Cluster {
         node.disk.requests.push({ type: "truncate", to: output.to });
         break;
       case "persist":
-        if (output.hardState) node.disk.requests.push({ type: "hard-state", hardState: output.hardState });
+        // With gaps, an owner notes how far its ledger is durable while the configuration changes.
+        if (output.hardState !== undefined || (hasGaps && node.replica.configurations.length > 1))
+          node.disk.requests.push({ type: "hard-state", hardState: node.replica.hardState });
         node.disk.requests.push({ type: "token", token: output.token });
+        break;
+      case "commit":
+        if (hasGaps && (node.replica.configurations[0]?.seqno ?? 0) > node.disk.commitSeqno)
+          node.disk.requests.push({ type: "commit", seqno: output.seqno });
         break;
       case "send":
         this.#send(node, output.to, output.message);
@@ -338,23 +390,73 @@ export class Cluster {
   /** Carries out the oldest `count` requests, and acknowledges their last token. */
   #flush(node: Node, count: number): void {
     const done = node.disk.requests.splice(0, count);
-    for (const request of done) node.disk.carryOut(request);
+    for (const request of done) this.#store(node, request);
     const token = done.findLast((request) => request.type === "token");
     if (token !== undefined) this.#handle(node, { type: "persisted", token: token.token });
   }
 
-  #crash(node: Node): void {
+  #store(node: Node, request: DiskRequest): void {
+    node.disk.carryOut(request);
+    for (const entry of request.type === "append" ? request.entries : [])
+      this.#holders.set(entry, (this.#holders.get(entry) ?? new Set()).add(node));
+  }
+
+  /** Cuts the power of all nodes. No durable entry is lost, but no node can be sure of that. */
+  cutPower(): void {
+    for (const node of this.nodes) this.#crash(node, () => node.disk.lose(node.disk.ledger.length));
+  }
+
+  /** Loses a few entries, or nearly all, unless that is more than a service must survive. */
+  #loseTail(node: Node): void {
+    this.#crash(node, () => this.#damage(node));
+  }
+
+  #damage(node: Node): void {
+    const { ledger } = node.disk;
+    const lost = this.#random.upTo(this.#random.chance(0.3) ? ledger.length : Math.min(8, ledger.length));
+    const length = ledger.length - lost;
+    const voters = this.nodes.filter((other) => other !== node && this.#staysVoter(other));
+    const isKept = (entry: StoredEntry) => voters.some(({ disk }) => disk.holds(entry));
+    // A signature that no other disk ever had is not committed, unless one node is a majority.
+    const isOnlyHere = (entry: StoredEntry) => this.#holders.get(entry)?.size === 1;
+    const signatures = ledger.slice(length).filter(({ isSignature }) => isSignature);
+    if (!signatures.every((entry) => isKept(entry) || isOnlyHere(entry))) return;
+    // A service waits if nobody can show that a missing signature was never committed. That happens
+    // with two gaps, and in the configuration that has only the first node.
+    const withGap = this.nodes.filter((each) => each === node || each.disk.hardState.gap !== undefined);
+    const isMissed = (each: Node) => {
+      const had = each.disk.missingAfter(each === node ? length : each.disk.ledger.length);
+      return (
+        had.seqno > this.commitSeqno || (had.seqno > 0 && this.invariants.committed[had.seqno - 1]?.view !== had.view)
+      );
+    };
+    if ((withGap.length > 1 || node === this.nodes[0]) && withGap.some(isMissed)) return;
+    if (this.invariants.committed.slice(length).some((entry) => node.disk.holds(entry))) this.losses += 1;
+    node.disk.lose(length);
+  }
+
+  /** Whether no log has a reconfiguration that leaves this node out, or has yet to add it. */
+  #staysVoter({ id }: Node): boolean {
+    const committed = this.invariants.committed.findLast(({ configuration }) => configuration !== undefined);
+    const later = this.nodes.flatMap(({ log }) => log.configurations.filter((each) => each.seqno > committed.seqno));
+    return [committed, ...later].every(({ configuration }) => configuration.includes(id));
+  }
+
+  /** @param damage - Changes the disk while the node is down. */
+  #crash(node: Node, damage?: () => void): void {
     if (this.#options.durability !== "durable") return;
     this.restarts += 1;
     for (const request of node.disk.requests.splice(0, this.#random.upTo(node.disk.requests.length))) {
-      node.disk.carryOut(request); // the disk did this, but the replica does not know
+      this.#store(node, request); // the disk did this, but the replica does not know
     }
     // An owner stores a commit seqno only after the rollbacks before it.
     const lostCuts = node.disk.requests.flatMap((request) => (request.type === "truncate" ? [request.to] : []));
     node.disk.requests = [];
+    damage?.();
     node.log = new ObservedLog();
     node.log.append(...node.disk.ledger);
-    const commitSeqno = seqno(Math.min(this.#random.upTo(node.replica.commitSeqno), ...lostCuts));
+    const hint = Math.min(this.#random.upTo(node.replica.commitSeqno), ...lostCuts);
+    const commitSeqno = seqno(Math.max(hint, node.disk.commitSeqno));
     const { id, disk, nowMs } = node;
     const { entries } = node.log;
     node.replica = this.#replica(id, replayLog({ id, hardState: disk.hardState, commitSeqno, entries }), nowMs);

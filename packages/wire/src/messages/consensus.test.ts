@@ -92,6 +92,28 @@ test.each([
   expect(() => encodeConsensus(message, undefined, { version: 1 })).toThrow(TypeError);
 });
 
+test.each<[ConsensusMessage, string]>([
+  [
+    { ...APPEND, fill: { nonce: 0x0a0b0c0d, seqno: seqno(0x0103) } },
+    `08${APPEND_V1.slice(2)}${u64("")}0d0c0b0a${u64("0301")}${hex(DIGEST)}`,
+  ],
+  [{ ...ACK, round: 3, gapNonce: 0 }, `09${ACK_V1.slice(2)}${u64("03")}00000000`],
+  [
+    { type: "request-vote-response", view: view(2), granted: true, election: 1, gap: "possible" },
+    `${u64("0a")}${u64("02")}010100000000`,
+  ],
+  [
+    { type: "request-vote-response", view: view(2), granted: true, election: 0, gap: "known" },
+    `${u64("0a")}${u64("02")}010000000001`,
+  ],
+])("a message that tells of a gap has a kind of its own, and only in version 2: %o", (message, golden) => {
+  expect(hex(encodeConsensus(message, "fill" in message ? DIGEST : undefined))).toBe(golden);
+  expect(consensusHeaderBytes(fromHex(`${golden}ff`))).toBe(golden.length / 2);
+  expect(codeOf(fromHex(golden))).toEqual(message);
+  expect(() => encodeConsensus(message, undefined, { version: 1 })).toThrow(TypeError);
+  expect(() => decodeConsensus(fromHex(golden), { version: 1 })).toThrow(WireError);
+});
+
 test("the digest of a message without entries is 32 zero bytes", () => {
   expect(decodeConsensus(encodeConsensus(HEARTBEAT)).entriesDigest).toEqual(new Uint8Array(32));
 });

@@ -13,6 +13,13 @@
  * CCF's format, which has neither `round` nor `entriesDigest`. It has a second layout for votes,
  * without `election`: kinds 3 and 4 are regular votes, and kinds 6 and 7 are pre-votes.
  *
+ * Only version 2 has the forms for a node with a gap. Each is its plain form with another kind, and
+ * more fields. Releases before 0.6.0 drop them.
+ *
+ *     append-entries            8 | … | round | u32 fill.nonce | fill.seqno | entriesDigest
+ *     append-entries-response   9 | … | round | u32 gapNonce
+ *     request-vote-response    10 | … | u32 election | u8 0 for a possible loss, 1 for a known one
+ *
  * These functions check the form of a message. The consensus core decides what it means and whether
  * it is out of date.
  */
@@ -43,6 +50,11 @@ export interface AppendEntries {
    * in version 1 (docs/spec/consensus.md §7.6).
    */
   readonly round?: number;
+  /**
+   * The answer to a `gapNonce`: the sender's last entry when it heard of that gap. The gap ends
+   * when the receiver holds this entry (docs/spec/consensus.md §9.11).
+   */
+  readonly fill?: { readonly nonce: number; readonly seqno: Seqno };
 }
 
 export interface AppendEntriesResponse {
@@ -52,6 +64,8 @@ export interface AppendEntriesResponse {
   readonly success: boolean;
   /** The round of the message that this acknowledges, if it had one. */
   readonly round?: number;
+  /** Set while the sender has a gap. It is a random u32, which is new after each restart. */
+  readonly gapNonce?: number;
 }
 
 export interface RequestVote {
@@ -67,6 +81,12 @@ export interface RequestVoteResponse {
   readonly view: View;
   readonly granted: boolean;
   readonly election: ElectionType;
+  /**
+   * Marks the vote of a node with a gap (docs/spec/consensus.md §9.11).
+   * - `possible`: the voter may have lost entries that the candidate lacks.
+   * - `known`: the voter knows that it has.
+   */
+  readonly gap?: "possible" | "known";
 }
 
 /** Asks the receiver to start an election at once. */
@@ -93,10 +113,11 @@ const KINDS: Readonly<Record<ConsensusMessage["type"], number>> = {
   "propose-request-vote": 5,
 };
 const PRE_VOTE_KINDS = { "request-vote": 6, "request-vote-response": 7 } as const;
+const GAP_KINDS = { "append-entries": 8, "append-entries-response": 9, "request-vote-response": 10 } as const;
 /** Length of the header by kind. */
 const HEADER_BYTES = {
   1: [57, 25, undefined, 36, 21, 16],
-  2: [97, 33, undefined, 36, 21, 16],
+  2: [97, 33, undefined, 36, 21, 16, undefined, undefined, 109, 37, 22],
   kinds: [57, 25, undefined, 32, 17, 16, 32, 17],
 } as const;
 type Layout = keyof typeof HEADER_BYTES;
@@ -124,7 +145,7 @@ export interface DecodedConsensus {
  * @param entriesDigest - 32 bytes, only for append-entries of version 2. A message without entries
  * may leave it out.
  * @throws {TypeError} when the digest is missing, misplaced, or not 32 bytes long, or when a
- * message of version 1 has a round.
+ * message of version 1 has a round or tells of a gap.
  * @throws {RangeError} when a number does not fit its field. Both errors are bugs in the caller.
  */
 export function encodeConsensus(
@@ -138,22 +159,27 @@ export function encodeConsensus(
     throw new TypeError("only append-entries of version 2 carries an entries digest");
   }
   if ("round" in message && version === 1) throw new TypeError("only version 2 carries a round");
+  const gapKind = gapKindOf(message);
+  if (gapKind !== undefined && version === 1) throw new TypeError("only version 2 tells of a gap");
   const isPreVote = "election" in message && message.election === ELECTION_PRE_VOTE;
-  const kind = layout === "kinds" && isPreVote ? PRE_VOTE_KINDS[message.type] : KINDS[message.type];
+  const kind = gapKind ?? (layout === "kinds" && isPreVote ? PRE_VOTE_KINDS[message.type] : KINDS[message.type]);
   const writer = new Writer(headerBytes(kind, layout)).u64(kind);
   switch (message.type) {
     case "append-entries":
       if (message.seqno < message.prevSeqno) throw new RangeError("append-entries ends before it starts");
       writer.u64(message.seqno).u64(message.prevSeqno).view(message.view).view(message.prevView);
       writer.u64(message.commitSeqno).view(message.viewOfSeqno).u8(0);
-      if (version === 2) writer.u64(message.round ?? 0).bytes(digestOf(message, entriesDigest));
-      return writer.done();
+      if (version === 1) return writer.done();
+      writer.u64(message.round ?? 0);
+      if (message.fill !== undefined) writer.u32(message.fill.nonce).u64(message.fill.seqno);
+      return writer.bytes(digestOf(message, entriesDigest)).done();
     case "append-entries-response":
       writer
         .view(message.view)
         .u64(message.lastSeqno)
         .u8(message.success ? 0 : 1);
       if (version === 2) writer.u64(message.round ?? 0);
+      if (message.gapNonce !== undefined) writer.u32(message.gapNonce);
       return writer.done();
     case "request-vote":
       writer.view(message.view).u64(message.lastCommittableSeqno).view(message.viewOfLastCommittableSeqno);
@@ -162,6 +188,7 @@ export function encodeConsensus(
     case "request-vote-response":
       writer.view(message.view).u8(message.granted ? 1 : 0);
       if (layout !== "kinds") writer.u32(message.election);
+      if (message.gap !== undefined) writer.u8(message.gap === "known" ? 1 : 0);
       return writer.done();
     case "propose-request-vote":
       return writer.view(message.view).done();
@@ -202,10 +229,19 @@ function layoutOf({ version = 2, votes = "field" }: ConsensusLayoutOptions): Lay
   throw new TypeError('votes must be "field", or "kinds" together with version 1');
 }
 
+/** @returns undefined for a message that says nothing of a gap. */
+function gapKindOf(message: ConsensusMessage): number | undefined {
+  if (message.type === "append-entries" && message.fill !== undefined) return GAP_KINDS[message.type];
+  if (message.type === "append-entries-response" && message.gapNonce !== undefined) return GAP_KINDS[message.type];
+  if (message.type === "request-vote-response" && message.gap !== undefined) return GAP_KINDS[message.type];
+  return undefined;
+}
+
 function readMessage(reader: Reader, layout: Layout): ConsensusMessage {
   const kind = reader.u64("kind of consensus message");
   if (HEADER_BYTES[layout][kind] === undefined) throw unknownKind(kind);
   switch (kind) {
+    case GAP_KINDS["append-entries"]:
     case KINDS["append-entries"]: {
       const seqno = reader.seqno("seqno");
       const prevSeqno = reader.seqno("prevSeqno");
@@ -224,13 +260,24 @@ function readMessage(reader: Reader, layout: Layout): ConsensusMessage {
         commitSeqno,
         viewOfSeqno,
         ...readRound(reader, layout),
+        ...(kind === GAP_KINDS["append-entries"] && {
+          fill: { nonce: reader.u32("nonce"), seqno: reader.seqno("fill") },
+        }),
       };
     }
+    case GAP_KINDS["append-entries-response"]:
     case KINDS["append-entries-response"]: {
       const view = reader.view("view");
       const lastSeqno = reader.seqno("lastSeqno");
       const success = !reader.flag("success");
-      return { type: "append-entries-response", view, lastSeqno, success, ...readRound(reader, layout) };
+      const plain = {
+        type: "append-entries-response",
+        view,
+        lastSeqno,
+        success,
+        ...readRound(reader, layout),
+      } as const;
+      return kind === GAP_KINDS[plain.type] ? { ...plain, gapNonce: reader.u32("nonce") } : plain;
     }
     case PRE_VOTE_KINDS["request-vote"]:
     case KINDS["request-vote"]: {
@@ -240,11 +287,18 @@ function readMessage(reader: Reader, layout: Layout): ConsensusMessage {
       const election = readElection(reader, kind, layout);
       return { type: "request-vote", view, lastCommittableSeqno, viewOfLastCommittableSeqno, election };
     }
+    case GAP_KINDS["request-vote-response"]:
     case PRE_VOTE_KINDS["request-vote-response"]:
     case KINDS["request-vote-response"]: {
       const view = reader.view("view");
       const granted = reader.flag("granted");
-      return { type: "request-vote-response", view, granted, election: readElection(reader, kind, layout) };
+      const plain = {
+        type: "request-vote-response",
+        view,
+        granted,
+        election: readElection(reader, kind, layout),
+      } as const;
+      return kind === GAP_KINDS[plain.type] ? { ...plain, gap: reader.flag("gap") ? "known" : "possible" } : plain;
     }
     case KINDS["propose-request-vote"]:
       return { type: "propose-request-vote", view: reader.view("view") };

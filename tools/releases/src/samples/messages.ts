@@ -53,6 +53,11 @@ const ELECTION: readonly ConsensusMessage[] = [
   { type: "request-vote-response", view: view(7), granted: true, election: 0 },
   { type: "propose-request-vote", view: view(7) },
 ];
+const OF_GAPS: readonly ConsensusMessage[] = [
+  { ...APPEND, round: 3, fill: { nonce: 29, seqno: seqno(23) } },
+  { ...ACKNOWLEDGE, round: 3, gapNonce: 29 },
+  { type: "request-vote-response", view: view(7), granted: true, election: 0, gap: "known" },
+];
 const CALLS: readonly Call[] = [
   { id: 3, method: "PUT", path: "/records/a", headers: { [WRITE_ID]: "x", [WRITE_AFTER]: "13" }, body: utf8("1") },
   { id: 4, method: "GET", path: "/node/commit", headers: {}, body: utf8("") },
@@ -102,7 +107,7 @@ function consensus(): readonly Sample[] {
       const entriesDigest = version === 2 && message.type === "append-entries" ? filled(32, 0xd1) : undefined;
       return {
         format: version === 1 ? FORMATS.consensusOfCcf : FORMATS.consensus,
-        name: message.type,
+        name: OF_GAPS.includes(message) ? `${message.type}-with-gap` : message.type,
         value: { message, ...(entriesDigest && { entriesDigest }) },
         encoded: encodeConsensus(message, entriesDigest, { version }),
         decode,
@@ -112,7 +117,7 @@ function consensus(): readonly Sample[] {
   };
   return [
     ...samples(1, [APPEND, ACKNOWLEDGE, ...ELECTION]),
-    ...samples(2, [{ ...APPEND, round: 3 }, { ...ACKNOWLEDGE, round: 3 }, ...ELECTION]),
+    ...samples(2, [{ ...APPEND, round: 3 }, { ...ACKNOWLEDGE, round: 3 }, ...ELECTION, ...OF_GAPS]),
   ];
 }
 

@@ -14,6 +14,7 @@ import { overloaded } from "../../base/errors.js";
 import { formatsIn } from "../../base/tables.js";
 import type { QueueState } from "../../base/vitals.js";
 import { type LogConfig, patienceOf } from "../state/config.js";
+import { FORMATS_WITH_GAPS } from "../state/formats.js";
 import { type CurrentService, KnownServices } from "../state/known-services.js";
 import { type LogEntry, LogState, logEntry } from "../state/log-state.js";
 import type { Machine } from "../state/machine.js";
@@ -131,9 +132,12 @@ export class ReplicatedLog {
   get behind(): ReadonlyMap<NodeId, number> {
     if (!this.#leads) return new Map();
     const { peers, lastSeqno } = this.replica;
-    // A node that has not answered this primary may hold everything from the earlier views.
+    // A node that has confirmed nothing may hold all of the earlier views, unless it has said no.
     return new Map(
-      peers.map(({ node, matchSeqno }) => [node, Math.max(0, lastSeqno - (matchSeqno || this.#inherited))]),
+      peers.map(({ node, matchSeqno, sentSeqno }) => [
+        node,
+        Math.max(0, lastSeqno - (matchSeqno || Math.min(this.#inherited, sentSeqno))),
+      ]),
     );
   }
 
@@ -415,7 +419,8 @@ export class ReplicatedLog {
         this.#waitUntilMs = output.untilMs;
         break;
       case "send":
-        if (nowMs >= this.acknowledgesFromMs || !isAck(output.message)) this.#tell(output);
+        if (nowMs >= this.acknowledgesFromMs || !isAck(output.message))
+          this.#tell({ ...output, message: this.#readable(output.message) });
         break;
       case "load":
       case "read-ready":
@@ -443,6 +448,16 @@ export class ReplicatedLog {
     if (!hasChanged && configurations.length <= 1) this.#outputs.push({ type: "persist", token });
     // A gap that has ended is named too, so that a host may merge this into what it has stored.
     else this.#outputs.push({ type: "persist", token, hardState: { ...hardState, gap: hardState.gap, commitSeqno } });
+  }
+
+  /**
+   * An earlier release drops a message that tells of a gap. That is right for a marked vote, but
+   * its primary must still get answers. The gap then stays until the next view or the new formats.
+   */
+  #readable(message: ConsensusMessage): ConsensusMessage {
+    if (!("gapNonce" in message) || this.formats >= FORMATS_WITH_GAPS) return message;
+    const { gapNonce: _, ...plain } = message;
+    return plain;
   }
 
   #txIdAt(at: Seqno): TxId {

@@ -29,7 +29,8 @@ export interface Release {
  *    numbers with more digits than a double keeps. Entries have stamps.
  * 4. The same, and records may be appended. No primary changes or removes such a record.
  *    Statements may name the codecs of a map's keys. Nodes refuse version 2 of the channel.
- * 5. The same, and entries and snapshots have version 2 of the sealing.
+ * 5. The same, and entries and snapshots have version 2 of the sealing. A node tells the primary
+ *    of its gap.
  */
 export const FORMATS_NEWEST = 5;
 /** The first formats in which the ledger records migrations. */
@@ -44,6 +45,8 @@ export const FORMATS_WITH_KEY_CODECS = 4;
 export const FORMATS_WITH_HYBRID_CHANNELS = 4;
 /** The first formats whose keys and nonces stay unique if a directory is put back. */
 export const FORMATS_WITH_SEALING_2 = 5;
+/** The first formats in which every primary can read that a backup has a gap. */
+export const FORMATS_WITH_GAPS = 5;
 
 /** A release without a name, for cores that no package runs. */
 export const THIS_RELEASE: Release = { name: "this release", formats: FORMATS_NEWEST };
