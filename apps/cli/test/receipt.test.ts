@@ -63,7 +63,7 @@ beforeAll(async () => {
   const entries = ledger.range(seqno(1), ledger.lastSeqno) ?? [];
   await mkdir(join(data, "ledger"), { recursive: true });
   await writeFile(join(data, "ledger", "ledger_1"), concatBytes(new Uint8Array(8), ...entries));
-  await writeFile(join(data, "state.json"), JSON.stringify({ commitSeqno: 3 }));
+  await writeFile(join(data, "state.json"), JSON.stringify({ version: 1, view: 2, votedFor: null, commitSeqno: 3 }));
   await writeFile(join(dir, "secrets.json"), JSON.stringify([{ from_seqno: 1, key: hex(key) }]));
   await writeFile(join(dir, "service.pem"), servicePem);
   await writeFile(join(dir, "claims"), CLAIMS);

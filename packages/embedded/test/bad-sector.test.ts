@@ -3,6 +3,7 @@ import { readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { backUpNode, checkLedger } from "@sealane/operate";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { changeFields } from "../../node/test/kept-files.js";
 import { newFolder, opened } from "./support.js";
 
 const options = { cacheBytes: 64 * 1024 };
@@ -31,8 +32,7 @@ async function filled(given = {}) {
 /** The process was killed before it noted its last commits. */
 async function killed(damage) {
   const { folder, chunk, at, commitSeqno } = await filled();
-  const state = join(folder, "state.json");
-  await writeFile(state, JSON.stringify({ ...JSON.parse(await readFile(state, "utf8")), commitSeqno }));
+  changeFields(join(folder, "state.json"), { commitSeqno, durable: { view: 2, seqno: commitSeqno } });
   const bytes = damage(await readFile(chunk), at);
   await writeFile(chunk, bytes);
   // Otherwise a backup waits for the note.

@@ -83,7 +83,7 @@ test.each([
   const { folder, files } = await foreignFolder(OWNER);
   const path = join(folder, name);
   if (/cache|holder/.test(name)) await fs.writeFile(path, "");
-  Object.assign(files, { names: { test: (each) => each === path }, shown: { uid: 0 }, denies });
+  Object.assign(files, { names: { test: (each) => each.replace(".copy.", ".") === path }, shown: { uid: 0 }, denies });
   const error = await open(folder).catch((error) => error);
   expect(error.message).toContain(`${path} belongs to the user 0, and the user 4242 cannot ${action} it`);
   expect(error.message).toContain(`chown -R 4242 ${folder}`);

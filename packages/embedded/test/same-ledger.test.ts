@@ -13,7 +13,8 @@ import {
 import { join } from "node:path";
 import { defineApp, everyone, read } from "@sealane/node/app";
 import { parseTxId } from "@sealane/wire";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { removeWithCopy, withCopy } from "../../node/test/kept-files.js";
 import { open } from "../src/index.js";
 import { newFolder, opened } from "./support.js";
 
@@ -33,7 +34,7 @@ const HARMS = {
   },
   "is replaced by an older copy": (folder, older) => remove(folder) ?? renameSync(older, folder),
   "is overwritten with an older copy": (folder, older) => copy(older, folder),
-  "loses its keys": (folder) => remove(folder, "node.private.json"),
+  "loses its keys": (folder) => removeWithCopy(join(folder, "node.private.json")),
 };
 
 // Windows lets nobody remove or move a folder whose lock is open.
@@ -83,7 +84,10 @@ test.each([
   ["the folder of chunks is removed", (folder) => remove(folder, "ledger")],
   ["the chunks are removed", (folder) => chunks(folder).map((path) => remove(path))],
   ["a full chunk is removed", (folder) => remove(chunks(folder).find((path) => statSync(path).size > 1e6))],
-  ["the keys are changed", (folder) => appendFileSync(join(folder, "node.private.json"), "x")],
+  [
+    "the keys are changed",
+    (folder) => withCopy(join(folder, "node.private.json")).map((path) => appendFileSync(path, "x")),
+  ],
 ])("no write is confirmed after %s", async (_, harm) => {
   const folder = await newFolder();
   const ledger = await opened(folder, { timeoutMs: 5_000 });
@@ -95,6 +99,29 @@ test.each([
   expect(await codeOf(ledger.put("later", 1))).toMatch(/^(storage-failed|no-ledger)$/);
 });
 
+test("a folder continues with one damaged copy of each file, and the next `open` repairs them", async () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  for (const side of [0, 1]) {
+    const folder = await newFolder();
+    const ledger = await opened(folder);
+    await ledger.put("a", 1);
+    const paths = ["node.private.json", "node.json", "state.json"].map((name) => withCopy(join(folder, name))[side]);
+    const keys = readFileSync(paths[0]);
+    truncateSync(paths[0], 20);
+    remove(paths[1]);
+    await ledger.put("b", 2);
+    await ledger.close();
+    truncateSync(paths[2], 20);
+    warn.mockClear();
+    const again = await opened(folder);
+    expect((await again.get("b")).value).toBe(2);
+    expect(readFileSync(paths[0])).toEqual(keys);
+    const named = warn.mock.calls.map(([text]) => join(folder, /trust its file (\S+):/.exec(text)[1]));
+    expect(named.sort()).toEqual(paths.sort());
+  }
+});
+
 test("`open` names a damaged file in the words of a folder", async () => {
   const good = await newFolder();
   const ledger = await open(good);
@@ -104,7 +131,7 @@ test("`open` names a damaged file in the words of a folder", async () => {
     for (const [how, harm] of [remove, (path) => truncateSync(path, 20)].entries()) {
       const folder = `${good}-${how}-${name.replace("/", "-")}`;
       copy(good, folder);
-      harm(join(folder, name));
+      for (const path of withCopy(join(folder, name))) harm(path);
       const { code, message } = await open(folder).catch((error) => error);
       expect(code).toMatch(/^(data-dir-damaged|fault)$/);
       expect(message.replaceAll(folder, "")).not.toMatch(/\b(nodes?|service)\b(?!\.\w)/);

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startNode } from "@sealane/node";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { changeFields } from "../../node/test/kept-files.js";
 import { backUpNode, checkLedger, openPublisher, prepareRestore, startWitness } from "../src/index.js";
 import { type FileStore, openStore } from "../src/store.js";
 import { temporary } from "./temporary.js";
@@ -58,8 +59,7 @@ test("a ledger that has lost its end is neither backed up nor restored as if it 
   const restore = { from, serviceCertificate, ledgerSecrets };
   expect((await prepareRestore(restore)).plan.last).toEqual(last);
 
-  const state = JSON.parse(await readFile(join(from, "state.json"), "utf8"));
-  await writeFile(join(from, "state.json"), JSON.stringify({ ...state, commitSeqno: last.seqno + 2 }));
+  changeFields(join(from, "state.json"), { commitSeqno: last.seqno + 2 });
   const lost = { code: "gap", message: expect.stringContaining(`noted the commit of entry ${last.seqno + 2}`) };
   await expect(backUpNode({ dataDir: from, to: at("short") })).rejects.toMatchObject(lost);
   expect(existsSync(at("short"))).toBe(false);

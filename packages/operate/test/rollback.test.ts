@@ -2,6 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { startNode } from "@sealane/node";
 import { expect, test, vi } from "vitest";
+import { changeFields } from "../../node/test/kept-files.js";
 import { checkLedger } from "../src/index.js";
 import { temporary } from "./temporary.js";
 
@@ -13,7 +14,7 @@ test("a check is repeated only for entries that a running node has not committed
   const [chunk, state] = [at("node/ledger/ledger_1"), at("node/state.json")];
   const [good, stored] = [readFileSync(chunk), JSON.parse(readFileSync(state, "utf8"))];
   async function isAccepted(commitSeqno, isRolledBack) {
-    writeFileSync(state, JSON.stringify({ ...stored, commitSeqno }));
+    changeFields(state, { commitSeqno });
     writeFileSync(chunk, good.with(-200, good.at(-200) ^ 1));
     const { signal } = new AbortController();
     const reads = vi.spyOn(signal, "throwIfAborted");

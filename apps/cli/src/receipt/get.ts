@@ -1,9 +1,8 @@
 /** Builds a receipt from a ledger directory and prints it. */
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { type BuiltReceipt, buildReceipt, LedgerError } from "@sealane/ledger";
+import { notedByNode } from "@sealane/operate/internal";
 import { openLedgerFiles } from "@sealane/operate/store";
-import { base64, fieldsOf, formatTxId, type Seqno, seqno, type TxId } from "@sealane/wire";
+import { base64, formatTxId, type Seqno, seqno, type TxId } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import type { ServiceOptions } from "../connection.js";
 import { nativeSuite, readClaims } from "../inputs.js";
@@ -62,11 +61,6 @@ const HINTS: Readonly<Record<string, string>> = {
 
 /** The last seqno that a node knows to be committed, from its data directory. */
 async function committedByNode(directory: string): Promise<Seqno | undefined> {
-  try {
-    const state: unknown = JSON.parse(await readFile(join(directory, "state.json"), "utf8"));
-    const stored = fieldsOf(state).commitSeqno;
-    return typeof stored === "number" && Number.isSafeInteger(stored) && stored > 0 ? seqno(stored) : undefined;
-  } catch {
-    return undefined; // not a node's data directory
-  }
+  const stored = await notedByNode(directory).catch(() => 0); // It may be another kind of directory.
+  return stored > 0 ? seqno(stored) : undefined;
 }

@@ -14,7 +14,6 @@ import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import type { Input } from "../core/input.js";
 import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
-import { NOTHING_YET } from "../core/state/restart.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
@@ -102,11 +101,12 @@ export class NodeHost {
     });
     ports.setCertificate(keyring);
     this.#snapshots = snapshotEndpoint(snapshots, core, clock);
-    this.#storage = storageOf(ledger, site.dataDir, "replay" in start ? start.replay.hardState : NOTHING_YET, {
+    this.#storage = storageOf(ledger, site.dataDir, "replay" in start ? start.replay : undefined, {
       onPersisted: (token) => this.handle({ type: "persisted", token }),
       onBound: (formats) => this.handle({ type: "bound", formats }),
       onSynced: (durationMs) => observer?.({ type: "synced", durationMs, atMs: this.#clock.nowMs() }),
       onFailed: this.#fail,
+      hasPeers: () => core.replication.activeNodes.join() !== site.keys.id,
     });
     site.dataDir.room.watch((state, freeBytes, lacksDescriptors) => {
       observer?.({

@@ -1,5 +1,4 @@
 /** Brings the backup of a node up to date. */
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
@@ -8,6 +7,7 @@ import { ledgerDirectory, missingFromArchives } from "@sealane/ledger/files";
 import { emptyFolderProblem } from "@sealane/ledger/files/internal";
 import { mayLackEntries, scanFiles } from "@sealane/ledger/internal";
 import { backupSource, holdsNode, noteBackup } from "@sealane/node";
+import { storedState } from "@sealane/node/files/internal";
 import { errorMessage, seqno } from "@sealane/wire";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
 import { OperateError, requireOptions } from "../errors.js";
@@ -90,7 +90,7 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   );
   const reached = done.last?.seqno;
   const leftOut = lacking(unnoted, reached);
-  const lacksState = !existsSync(join(dataDir, "state.json"));
+  const lacksState = (await storedState(dataDir)) === undefined;
   if (lacksState && reached === undefined && leftOut !== undefined) {
     const why = "the node has entries, but no state.json that says which are committed";
     throw new LedgerError("gap", `nothing was backed up: ${why}. Put the file back, or back up another node`);

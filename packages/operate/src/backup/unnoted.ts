@@ -2,8 +2,6 @@
  * Judges the entries after the commit that a node has noted. A node notes a commit up to a second
  * after it has confirmed the write, so a killed node leaves confirmed writes among them.
  */
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import {
   decodeEntry,
@@ -15,6 +13,7 @@ import {
   verifiedEntries,
 } from "@sealane/ledger";
 import { type BackupSource, finishedChunk } from "@sealane/ledger/backup";
+import { storedNode } from "@sealane/node/files/internal";
 import { fieldsOf, fromUtf8, type WriteSet } from "@sealane/wire";
 
 const NODES_TABLE = "public:ccf.gov.nodes.info";
@@ -87,7 +86,7 @@ export async function lastSignedAlone(dataDir: string, source: BackupSource, las
 
 /** @returns the fields of `node.json`, or none if it cannot be read. */
 export async function nodeFileIn(dataDir: string): Promise<Readonly<Record<string, unknown>>> {
-  return fieldsOf(jsonIn(await readFile(join(dataDir, "node.json"), "utf8").catch(() => "")));
+  return (await storedNode(dataDir).catch(() => undefined)) ?? {};
 }
 
 export function jsonIn(text: string): unknown {

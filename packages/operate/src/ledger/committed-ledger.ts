@@ -1,8 +1,7 @@
 /** Opens a ledger without its service, and finds out how far it is committed. */
-import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { LedgerSource } from "@sealane/ledger";
-import { errorCode, fieldsOf } from "@sealane/wire";
+import { storedState } from "@sealane/node/files/internal";
 import { OperateError } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { backupIn } from "../store/backup-in.js";
@@ -21,12 +20,10 @@ export async function openCommitted(
 
 /** The commit seqno in the `state.json` of a node, or 0 if the directory has no such file. */
 export async function notedByNode(directory: string): Promise<number> {
-  const path = join(directory, "state.json");
   try {
-    const { commitSeqno } = fieldsOf(JSON.parse(await readFile(path, "utf8")));
-    return typeof commitSeqno === "number" ? commitSeqno : 0;
+    return (await storedState(directory))?.commitSeqno ?? 0;
   } catch (cause) {
-    if (errorCode(cause) === "ENOENT") return 0; // not the directory of a node
+    const path = join(directory, "state.json");
     const advice = `Name the folder "${join(directory, "ledger")}" instead`;
     throw new OperateError("bad-state", `"${path}" cannot be read. ${advice}`, { cause });
   }

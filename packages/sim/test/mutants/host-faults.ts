@@ -18,7 +18,11 @@ export const HOST_FAULTS: readonly Fault[] = [
   fault(
     "key from a file",
     "an attested node gets a quote for the key in its directory",
-    [DATA_DIR, "    this.keyFiles = ", "    this.planted = new KeyFiles(this.#files);\n    this.keyFiles = "],
+    [
+      DATA_DIR,
+      "    this.keyFiles = ",
+      "    this.planted = new KeyFiles(this.#files, environment.suite, this.#problems);\n    this.keyFiles = ",
+    ],
     [SURVEY, "const { path, keyFiles } = dataDir;", "const { path, planted: keyFiles } = dataDir;"],
     ["node/src/host/start-node.ts", "attestedKeys(attestation, curve)", "attestedKeys(attestation, curve, own?.keys)"],
     [ATTEST, "curve: Curve): Promise<NodeKeys> {", "curve: Curve, found): Promise<NodeKeys> {"],

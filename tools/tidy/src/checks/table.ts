@@ -199,7 +199,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     beside(transport, "src/deprecated/testing.ts", { npm: ["vitest"] }),
   ],
   "packages/node": [
-    ...["embedded", "embedded-internal", "index", "lock", "testing"].map((entry) => ({
+    ...["embedded", "embedded-internal", "files-internal", "index", "lock", "testing"].map((entry) => ({
       entry: `src/${entry}.ts`,
       workspace: [
         ...PURE_PACKAGES,
@@ -267,6 +267,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/ledger/proof",
         "@sealane/ledger/receipt",
         "@sealane/node",
+        "@sealane/node/files",
         "@sealane/node/lock",
         "@sealane/verify/timestamps",
         ...VERIFY,

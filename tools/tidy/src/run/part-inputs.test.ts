@@ -7,8 +7,8 @@ const FILES = {
   "pnpm-lock.yaml": "",
   "vitest.config.js": "",
   "README.md": "",
-  "docs/one.md": "",
-  "docs/two.md": "",
+  "docs/one.txt": "",
+  "docs/two.txt": "",
   "tools/tidy/package.json": manifest("tidy"),
   "tools/tidy/src/support/pass.ts": 'new URL("../../../..", import.meta.url)',
   "tools/tidy/src/run/slow-files.txt": "",
@@ -17,7 +17,7 @@ const FILES = {
   "apps/cli/package.json": manifest("cli", { dependencies: { "@sealane/other": "" } }),
   "apps/cli/src/main.ts": "",
   "packages/a/package.json": manifest("a", { devDependencies: { "@sealane/b": "" } }),
-  "packages/a/test/helper.ts": 'readFile(new URL("../../../docs/one.md", import.meta.url))',
+  "packages/a/test/helper.ts": 'readFile(new URL("../../../docs/one.txt", import.meta.url))',
   "packages/b/package.json": manifest("b", { dependencies: { "@sealane/c": "" } }),
   "packages/c/package.json": manifest("c"),
   "packages/c/src/index.ts": "",
@@ -34,8 +34,8 @@ function hash(files: Record<string, string>, commit = "1"): string {
 
 test.each([
   ["nothing else", "", []],
-  ["a page, through a helper", 'import "./helper.js"', ["docs/one.md"]],
-  ["any page", `new URL(\`../../../docs/\${name}\`)`, ["docs/one.md", "docs/two.md"]],
+  ["a page, through a helper", 'import "./helper.js"', ["docs/one.txt"]],
+  ["any page", `new URL(\`../../../docs/\${name}\`)`, ["docs/one.txt", "docs/two.txt"]],
   ["a helper of another package", 'import "../../other/test/fixture.js"', [OTHER]],
   ["a package that it does not declare", 'resolve("@sealane/other/package.json")', [OTHER]],
   ["a built program, from the root", 'expectToPass(["apps/cli/dist/main.js"])', ["apps/cli/src/main.ts", OTHER]],
@@ -43,7 +43,7 @@ test.each([
   [
     "the whole repository",
     'new URL("../../..", import.meta.url)',
-    ["README.md", "docs/one.md", "docs/two.md", "tools/pack/src/bundle.js", "apps/cli/src/main.ts", OTHER],
+    ["README.md", "docs/one.txt", "docs/two.txt", "tools/pack/src/bundle.js", "apps/cli/src/main.ts", OTHER],
   ],
 ])("a part that uses %s runs again only if that, its packages or the settings change", (_, code, more) => {
   const files = { ...FILES, [PART]: code };

@@ -47,6 +47,8 @@ export const FORMATS_WITH_HYBRID_CHANNELS = 4;
 export const FORMATS_WITH_SEALING_2 = 5;
 /** The first formats in which every primary can read that a backup has a gap. */
 export const FORMATS_WITH_GAPS = 5;
+/** The first formats whose directories have a record with a checksum, and copies of their files. */
+export const FORMATS_WITH_RECORD = 5;
 
 /** A release without a name, for cores that no package runs. */
 export const THIS_RELEASE: Release = { name: "this release", formats: FORMATS_NEWEST };

@@ -2,7 +2,7 @@
 import { type Gap, LogReplay, type RestoredState } from "@sealane/consensus";
 import type { Reader } from "@sealane/kv";
 import { LedgerError } from "@sealane/ledger";
-import { errorMessage, type NodeId, parseNodeId, type Seqno, type View } from "@sealane/wire";
+import { errorMessage, type NodeId, parseNodeId, type Seqno, type TxId, type View } from "@sealane/wire";
 import { FaultError, unlessThrown } from "../../base/errors.js";
 import type { Formats } from "../../base/tables.js";
 import { SINGLE } from "../../base/tables.js";
@@ -27,6 +27,10 @@ export interface HardState {
    * `persist` whose hard state has none ends it.
    */
   readonly gap?: Gap | undefined;
+  /** @internal A signature that was durable on this node when the host stored this state. */
+  readonly durable?: TxId | undefined;
+  /** @internal Whether the service had another voter then. A lost ledger can no longer tell. */
+  readonly hasPeers?: boolean | undefined;
 }
 
 export type ReplayKeys = Omit<LogKeys, "ledgerSecrets"> & { readonly ledgerSecrets: readonly KeptSecret[] };
@@ -78,6 +82,16 @@ export class Replay {
     const { view, votedFor, commitSeqno, promisedMs, gap } = this.hardState;
     const hardState = { view, votedFor, ...(promisedMs !== undefined && { promisedMs }), ...(gap && { gap }) };
     return this.#log.restoredState(hardState, commitSeqno);
+  }
+
+  /** @internal The last committed signature, and all later ones. Use this after the last entry. */
+  get lastSignatures(): TxId[] {
+    const { commitSeqno, signatures, viewHistory } = this.restoredState;
+    const idOf = (at: Seqno): TxId[] => {
+      const start = viewHistory.findLast(({ seqno }) => seqno <= at);
+      return start === undefined ? [] : [{ view: start.view, seqno: at }];
+    };
+    return [commitSeqno, ...signatures].flatMap(idOf);
   }
 
   /**

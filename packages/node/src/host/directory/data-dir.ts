@@ -4,8 +4,9 @@
  *
  *     node.private.json   the node's key; once trusted, also the service key and ledger secrets
  *     node.json           addresses and certificates
- *     state.json          the view, the vote, and a seqno that is committed
- *     lease.json          how long the node promises to refuse votes, if it has ever used a lease
+ *     state.json          the view, the vote, and how far the ledger is durable and committed
+ *     *.copy.*            a copy of each of those three, with a checksum, see kept-file.ts
+ *     lease.json          a promise to refuse votes, in a directory that has no copies yet
  *     embedded.json       exists while programs use the directory with `open`
  *     .gitignore          keeps such a directory out of git
  *     guests/             says how to reach the program that holds such a directory
@@ -33,22 +34,22 @@ import { backupDirectory, confinedDisk, type LocalDisk, unlessMissing } from "@s
 import { ownerProblem } from "@sealane/ledger/files/internal";
 import { errorCode, type View } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
-import { assertKnown } from "../../core/state/formats.js";
 import type { HardState } from "../../core/state/replay.js";
 import { NOTHING_YET } from "../../core/state/restart.js";
 import { type Environment, systemEnvironment } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
-import { RELEASE } from "../shared/release.js";
 import { BehindFile } from "./behind-file.js";
 import { keepOutOfGit } from "./git-ignore.js";
-import { KeyFiles, PRIVATE_FILE } from "./key-files.js";
+import { KeptFile } from "./kept-file.js";
+import { KeyFiles, PRIVATE_FILES } from "./key-files.js";
 import { KnownDamage } from "./known-damage.js";
-import { EmbeddedFile, LeaseFile, NodeFile, StateFile, StateNeeds } from "./node-files.js";
+import { EmbeddedFile, NODE_FILE, type NodeFile } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
 import { Room } from "./room.js";
-import { cannotUse, jsonText, requireAccess, SmallFiles } from "./small-files.js";
+import { cannotUse, requireAccess, SmallFiles } from "./small-files.js";
 import { SnapshotStore } from "./snapshot-store.js";
+import { LEASE_FILE, StateFile } from "./state-file.js";
 import { unsyncedDisk } from "./unsynced-disk.js";
 
 const EMBEDDED = "embedded.json";
@@ -61,6 +62,7 @@ export class DataDir {
   readonly disk: LocalDisk;
   /** Undefined if the node is attested. */
   readonly keyFiles: KeyFiles | undefined;
+  readonly nodeFile: KeptFile<NodeFile>;
   readonly room: Room;
   readonly behind: BehindFile;
   readonly damage: KnownDamage;
@@ -69,10 +71,9 @@ export class DataDir {
   /** Set if the node that runs here is attested. */
   readonly attestation: QuoteFormat | undefined;
   readonly #files: SmallFiles;
+  readonly #state: StateFile;
   readonly #problems: Problems;
   #occupancy: Occupancy | undefined;
-  /** What `lease.json` said when it was last read or written. */
-  #promisedMs: number | undefined;
   /** What this process last wrote to `state.json`. */
   #written: HardState | undefined;
 
@@ -97,12 +98,20 @@ export class DataDir {
     );
     this.behind = new BehindFile(path, this.disk, this.#files, () => this.checkLately());
     this.damage = new KnownDamage(this, this.#problems);
-    this.keyFiles = attestation === undefined ? new KeyFiles(this.#files, environment.suite) : undefined;
+    this.keyFiles =
+      attestation === undefined ? new KeyFiles(this.#files, environment.suite, this.#problems) : undefined;
+    this.nodeFile = new KeptFile(NODE_FILE, this.#files, this.#problems, !attestation);
+    this.#state = new StateFile(this.#files, this.#problems, attestation !== undefined);
   }
 
   /** Whether nobody opens this directory after a power cut. */
   get isTemporary(): boolean {
     return this.disk === unsyncedDisk;
+  }
+
+  /** Whether the node that runs here keeps the whole record, and copies of its files. */
+  get hasCopies(): boolean {
+    return this.#state.hasCopies(this.#written);
   }
 
   get snapshotsPath(): string {
@@ -175,7 +184,7 @@ export class DataDir {
 
   /** Whether the files of a node are there. `survey` says what the directory holds. */
   async holdsNode(): Promise<boolean> {
-    return (await this.names()).includes(PRIVATE_FILE) || this.wasAttested();
+    return (await this.names()).some((name) => PRIVATE_FILES.includes(name)) || this.wasAttested();
   }
 
   /** Whether `node.json` is there, and belongs to an attested node. */
@@ -187,7 +196,7 @@ export class DataDir {
   }
 
   readNode(): Promise<NodeFile> {
-    return this.#files.readJson("node.json", NodeFile);
+    return this.nodeFile.read();
   }
 
   /** @returns the name of its application, if the directory is that of an embedded ledger. */
@@ -209,15 +218,16 @@ export class DataDir {
   }
 
   async writeNode(file: NodeFile): Promise<void> {
-    await this.#files.update({ "service.pem": file.serviceCertificate, "node.json": jsonText(file) });
+    await this.#files.update({ "service.pem": file.serviceCertificate });
+    await this.nodeFile.write(file);
   }
 
   /**
-   * What `state.json` says. It is the state of a new node if the file is missing.
+   * What `state.json` says. It is the state of a new node if it is missing, and its copy too.
    * @throws FaultError `release-too-old` when a later release has written it in formats of its own.
    */
   async readHardState(): Promise<HardState> {
-    return (await this.#readState()) ?? NOTHING_YET;
+    return (await this.#state.find()) ?? NOTHING_YET;
   }
 
   /**
@@ -226,18 +236,26 @@ export class DataDir {
    * highest view, after which the service could elect no primary.
    */
   async findHardState(): Promise<HardState | undefined> {
-    return this.attestation === undefined ? this.#readState() : this.#written;
+    return this.attestation === undefined ? this.#state.find() : this.#written;
   }
 
+  /** The first state that has a copy also makes the copies of the other files. */
   async writeHardState(hardState: HardState): Promise<void> {
-    const { needs, view, votedFor, commitSeqno, promisedMs } = hardState;
-    const state = { view, votedFor: votedFor ?? null, commitSeqno };
-    const file: StateFile = needs === undefined ? { version: 1, ...state } : { version: 2, needs, ...state };
-    await this.#files.writeJson("state.json", file);
+    await this.#state.write(hardState);
+    const isFirst = this.#state.hasCopies(hardState) && !this.hasCopies;
     this.#written = hardState;
-    if (promisedMs === undefined || promisedMs === this.#promisedMs) return;
-    await this.#files.writeJson("lease.json", { version: 1, promisedMs });
-    this.#promisedMs = promisedMs;
+    if (isFirst) await this.#repairCopies(false);
+  }
+
+  /**
+   * Writes each file again that differs from its valid twin, and reports it. A start calls this
+   * when it has accepted the directory, and before it relies on the state that it has found.
+   */
+  async repair(found: HardState | undefined): Promise<void> {
+    if (!this.#state.hasCopies(found)) return;
+    await this.#state.kept.repair(true);
+    await this.#repairCopies(true);
+    this.#written = found;
   }
 
   /** Stores the view of the service, so that this node never votes in an earlier one. */
@@ -260,7 +278,7 @@ export class DataDir {
 
   /** Makes room for a node that cannot use what an earlier one has stored here. */
   async setLedgerAside(): Promise<void> {
-    await this.setAside("state.json");
+    await this.#state.kept.setAside();
     this.#written = undefined;
     await this.#setAllAside("ledger");
     await this.#setAllAside("snapshots");
@@ -277,7 +295,10 @@ export class DataDir {
    */
   async makeWay(serviceCertificate?: string): Promise<void> {
     // Without its private file the directory holds no node, so that file goes first.
-    for (const name of [PRIVATE_FILE, "node.json", "state.json"]) await this.setAside(name);
+    for (const name of PRIVATE_FILES) await this.setAside(name);
+    await this.nodeFile.setAside();
+    await this.#state.kept.setAside();
+    this.#written = undefined;
     if ((await this.#files.readText("service.pem")) !== serviceCertificate) await this.setAside("service.pem");
   }
 
@@ -304,15 +325,9 @@ export class DataDir {
     }
   }
 
-  async #readState(): Promise<HardState | undefined> {
-    const files = this.#files;
-    if ((await files.readText("state.json")) === undefined) return undefined;
-    const { needs } = await files.readJson("state.json", StateNeeds);
-    assertKnown(RELEASE, needs);
-    const { version: _, votedFor, ...state } = await files.readJson("state.json", StateFile);
-    const hasLease = (await files.readText("lease.json")) !== undefined;
-    const promisedMs = hasLease ? (await files.readJson("lease.json", LeaseFile)).promisedMs : undefined;
-    this.#promisedMs = promisedMs;
-    return { ...state, votedFor: votedFor ?? undefined, ...(promisedMs !== undefined && { promisedMs }) };
+  async #repairCopies(hadCopies: boolean): Promise<void> {
+    await this.keyFiles?.kept.repair(hadCopies);
+    await this.nodeFile.repair(hadCopies);
+    await this.disk.remove(join(this.path, LEASE_FILE)).catch(unlessMissing);
   }
 }

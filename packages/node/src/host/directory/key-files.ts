@@ -5,28 +5,33 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
+import type { Problems } from "../shared/problems.js";
+import { copyOf, KeptFile } from "./kept-file.js";
 import { PrivateFile } from "./node-files.js";
 import { encodeSecrets, privateFile } from "./private-file.js";
 import type { SmallFiles } from "./small-files.js";
 
 export const PRIVATE_FILE = "node.private.json";
+export const PRIVATE_FILES = [PRIVATE_FILE, copyOf(PRIVATE_FILE)];
 const PRIVATE_MODE = 0o600;
 
 export class KeyFiles {
+  readonly kept: KeptFile<PrivateFile>;
   readonly #files: SmallFiles;
   readonly #suite: CryptoSuite;
 
-  constructor(files: SmallFiles, suite: CryptoSuite) {
+  constructor(files: SmallFiles, suite: CryptoSuite, problems: Problems) {
+    this.kept = new KeptFile({ name: PRIVATE_FILE, shape: PrivateFile, mode: PRIVATE_MODE }, files, problems);
     this.#suite = suite;
     this.#files = files;
   }
 
   readPrivate(): Promise<PrivateFile> {
-    return this.#files.readJson(PRIVATE_FILE, PrivateFile);
+    return this.kept.read();
   }
 
   writePrivate(file: PrivateFile): Promise<void> {
-    return this.#files.writeJson(PRIVATE_FILE, file, PRIVATE_MODE);
+    return this.kept.write(file);
   }
 
   writeKeys(keys: NodeKeys, keyring?: Keyring): Promise<void> {

@@ -1,6 +1,5 @@
 /** The JSON files in a node's directory. `data-dir.ts` lists all files. */
 import { shape } from "@sealane/wire/internal";
-import { FORMATS_FIELDS, Formats } from "../../base/tables.js";
 
 /** `node.private.json`. Private keys are PKCS#8 in PEM. */
 export const PrivateFile = shape.object({
@@ -62,40 +61,11 @@ export const NodeFile = shape.object({
   ),
 });
 export type NodeFile = shape.TypeOf<typeof NodeFile>;
-
-/**
- * The part of `state.json` that all later releases keep, so that this one can say what it lacks.
- */
-export const StateNeeds = shape.knownFields({ needs: shape.optional(shape.openObject(FORMATS_FIELDS)) });
-
-/** `state.json`. */
-export const StateFile = shape.object({
-  /** 2 if the file has `needs`. Release 0.1.0 refuses such a file, but cannot say why. */
-  version: shape.oneOf(1, 2),
-  /** The node needs a release that knows these formats. */
-  needs: shape.optional(Formats),
-  view: shape.view,
-  votedFor: shape.nullable(shape.nodeId),
-  /** Everything up to here was committed when the file was written. */
-  commitSeqno: shape.seqno,
-});
-export type StateFile = shape.TypeOf<typeof StateFile>;
+export const NODE_FILE = { name: "node.json", shape: NodeFile };
 
 /** `embedded.json`. */
 export const EmbeddedFile = shape.object({
   version: shape.oneOf(1),
   /** The name of the application. */
   app: shape.anyText,
-});
-
-const notNegative: shape.Shape<number> = (value) => {
-  if (shape.number(value) < 0) throw new shape.Misfit("expected no negative number");
-  return shape.number(value);
-};
-
-/** `lease.json`. Release 0.2.0 would refuse a new field in any other file. */
-export const LeaseFile = shape.object({
-  version: shape.oneOf(1),
-  /** After a restart the node refuses votes for this long. */
-  promisedMs: notNegative,
 });

@@ -12,14 +12,13 @@ import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import type { FileStatus } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
-import { PRIVATE_FILE } from "./key-files.js";
-import { readSmallFile } from "./small-files.js";
+import { type KeyFiles, PRIVATE_FILE, PRIVATE_FILES } from "./key-files.js";
 
 export class OwnFiles {
   readonly #dataDir: DataDir;
   readonly #ledger: Pick<FileLedger, "filesAfter" | "firstSeqno">;
-  readonly #paths: { readonly ledgerPath: string; readonly keysPath: string };
-  /** When the folder of chunks and the file with the keys were last found right. */
+  readonly #paths: { readonly ledgerPath: string; readonly keyPaths: readonly string[] };
+  /** When the folder of chunks and the files with the keys were last found right. */
   #chunksMark: string | undefined;
   #keysMark: string | undefined;
   #keys: string | undefined;
@@ -32,7 +31,7 @@ export class OwnFiles {
   constructor(dataDir: DataDir, ledger: Pick<FileLedger, "filesAfter" | "firstSeqno">) {
     this.#dataDir = dataDir;
     this.#ledger = ledger;
-    this.#paths = { ledgerPath: dataDir.ledgerPath, keysPath: join(dataDir.path, PRIVATE_FILE) };
+    this.#paths = { ledgerPath: dataDir.ledgerPath, keyPaths: PRIVATE_FILES.map((name) => join(dataDir.path, name)) };
     this.#noteFirst();
   }
 
@@ -46,8 +45,8 @@ export class OwnFiles {
    */
   async check(): Promise<void> {
     if (this.#error !== undefined) throw this.#error;
-    const { keyFiles, disk } = this.#dataDir;
-    const { ledgerPath, keysPath } = this.#paths;
+    const { keyFiles } = this.#dataDir;
+    const { ledgerPath, keyPaths } = this.#paths;
     const chunksMark = markOf((await this.#status(ledgerPath)) ?? this.#fail(ledgerPath, "removed"));
     for (const last of this.#ledger.filesAfter(Number.POSITIVE_INFINITY))
       this.#require(last, await this.#status(last.path));
@@ -55,12 +54,9 @@ export class OwnFiles {
     this.#chunksMark = chunksMark;
 
     if (keyFiles === undefined) return;
-    const keysMark = markOf(await this.#status(keysPath));
-    if (keysMark === this.#keysMark) return;
-    const keys = await readSmallFile(disk, keysPath);
-    if (this.#keysMark !== undefined && keys !== this.#keys)
-      this.#fail(keysPath, keys === undefined ? "removed" : "replaced or changed");
-    [this.#keysMark, this.#keys] = [keysMark, keys];
+    const keysMark = keyPaths.map((path) => markOf(this.#statusNow(path))).join();
+    if (keysMark !== this.#keysMark) await this.#requireKeys(keyFiles);
+    this.#keysMark = keysMark;
   }
 
   /**
@@ -99,6 +95,21 @@ export class OwnFiles {
     if (found === undefined) this.#fail(path, "removed");
     if (path === this.#open?.path && found.ino !== this.#open.ino) this.#fail(path, "replaced");
     return found.size === bytes ? found : this.#fail(path, "replaced or changed");
+  }
+
+  /** One valid file is enough, because the next start repairs the other. */
+  async #requireKeys({ kept }: KeyFiles): Promise<void> {
+    const keys = await kept.find().catch((error: unknown) => {
+      // Only a file that cannot be read just now gives an error with a cause.
+      if (error instanceof Error && error.cause !== undefined) throw error.cause;
+      return null;
+    });
+    const text = JSON.stringify(keys);
+    if (this.#keysMark !== undefined && text !== this.#keys) {
+      const how = keys === undefined ? "removed" : "replaced or changed";
+      this.#fail(join(this.#dataDir.path, PRIVATE_FILE), how, `, and ${kept.names[1]} does not have its keys`);
+    }
+    this.#keys = text;
   }
 
   /** A restart needs the chunks after the newest snapshot. Earlier ones may move to an archive. */
@@ -145,9 +156,9 @@ export class OwnFiles {
     return this.#dataDir.environment.blockingDisk.statSync(path, { throwIfNoEntry: false });
   }
 
-  #fail(file: string, how: string): never {
+  #fail(file: string, how: string, more = ""): never {
     const { path } = this.#dataDir;
-    const what = `In ${path}, ${relative(path, file)} was ${how} while the ledger was open`;
+    const what = `In ${path}, ${relative(path, file)} was ${how} while the ledger was open${more}`;
     this.#error = new NodeError("data-dir-damaged", `${what}. Nothing more is written. Put the files back.`);
     throw this.#error;
   }

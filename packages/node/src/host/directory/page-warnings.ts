@@ -2,6 +2,7 @@
 import { safeText } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { READ_END } from "./find-ledger.js";
+import { TRUST_FILE } from "./kept-file.js";
 import { PAGES_FILE } from "./page-storage.js";
 import { VERIFY_OLDER } from "./scrub.js";
 
@@ -15,7 +16,7 @@ export function pageWarnings(folder: string): (event: NodeEvent) => void {
     } else if (event.type === "snapshot-skipped") {
       warn(`opens without the snapshot ${event.name}: ${event.why}`);
     } else if (event.type === "problem" && event.why !== undefined) {
-      if ([READ_END, VERIFY_OLDER].includes(event.what) || event.what.includes(PAGES_FILE))
+      if ([READ_END, VERIFY_OLDER, TRUST_FILE, PAGES_FILE].some((words) => event.what.includes(words)))
         warn(`cannot ${event.what}: ${event.why}`);
     }
   };

@@ -137,6 +137,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     if (purpose === "recover" && dataDir.attestation !== undefined) checkView(replay);
     owner.checkReplay?.(replay);
 
+    await dataDir.repair(written);
     pages?.removeIfDiscarded();
     // A program that is always killed soon after its start would otherwise never get a checkpoint.
     const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewIndexes === true;

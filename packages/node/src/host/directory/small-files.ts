@@ -1,6 +1,6 @@
 /** Reads and replaces whole files in a node's directory. */
 import { basename, dirname, join } from "node:path";
-import { type Disk, nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { type Disk, type LocalDisk, nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { accessProblem } from "@sealane/ledger/files/internal";
 import { errorCode, errorMessage } from "@sealane/wire";
 import type { shape } from "@sealane/wire/internal";
@@ -14,19 +14,19 @@ const FILE_BYTES_MAX = 16 * 1024 * 1024;
 export type Guard = (write: () => Promise<void>) => Promise<void>;
 
 export class SmallFiles {
-  readonly #path: string;
-  readonly #disk: Disk;
+  readonly path: string;
+  readonly #disk: LocalDisk;
   readonly #guard: Guard;
 
-  constructor(path: string, disk: Disk, guard: Guard) {
-    this.#path = path;
+  constructor(path: string, disk: LocalDisk, guard: Guard) {
+    this.path = path;
     this.#disk = disk;
     this.#guard = guard;
   }
 
   /** @returns no names if the folder is missing. @throws NodeError `data-dir-damaged`. */
   async names(folder = ""): Promise<string[]> {
-    const path = folder === "" ? this.#path : join(this.#path, folder);
+    const path = folder === "" ? this.path : join(this.path, folder);
     try {
       return (await this.#disk.list(path)).sort();
     } catch (cause) {
@@ -36,9 +36,14 @@ export class SmallFiles {
     }
   }
 
+  /** This needs no file descriptor. @throws the error of the disk. */
+  async has(name: string): Promise<boolean> {
+    return (await this.#disk.status(join(this.path, name)).catch(unlessMissing)) !== undefined;
+  }
+
   /** @returns undefined if the file is missing. @throws NodeError `data-dir-damaged`. */
   async readText(name: string): Promise<string | undefined> {
-    const path = join(this.#path, name);
+    const path = join(this.path, name);
     try {
       return await readSmallFile(this.#disk, path);
     } catch (cause) {
@@ -50,13 +55,12 @@ export class SmallFiles {
   /** @throws NodeError `data-dir-empty`, `data-dir-damaged`. */
   async readJson<T>(name: string, schema: shape.Shape<T>): Promise<T> {
     const text = await this.readText(name);
-    if (text === undefined)
-      throw new NodeError("data-dir-empty", `There is no node in ${this.#path}, because ${name} is missing.`);
+    if (text === undefined) throw missingFile(this.path, name);
     try {
       return schema(JSON.parse(text));
     } catch {
       // The error has no cause, because that may quote a key.
-      const what = `${join(this.#path, name)} is damaged`;
+      const what = `${join(this.path, name)} is damaged`;
       throw new NodeError("data-dir-damaged", `${what}. Put a good copy back, or let a new node join in its place.`);
     }
   }
@@ -66,24 +70,31 @@ export class SmallFiles {
   }
 
   writeText(name: string, text: string, mode = PUBLIC_MODE): Promise<void> {
-    return this.#guard(() => writeAtomically(join(this.#path, name), text, { mode, disk: this.#disk }));
+    return this.#guard(() => writeAtomically(join(this.path, name), text, { mode, disk: this.#disk }));
   }
 
-  /** Writes files in their order, but leaves those alone that have their text already. */
-  async update(texts: Readonly<Record<string, string>>): Promise<void> {
-    let hasWritten = false;
-    for (const [name, text] of Object.entries(texts)) {
-      if ((await this.readText(name).catch(() => undefined)) === text) continue;
-      await this.writeText(name, text);
-      hasWritten = true;
-    }
-    // A process may have been killed before it made their names durable.
-    if (!hasWritten) await this.#guard(() => this.#disk.syncDirectory(this.#path));
+  /**
+   * Replaces those files that do not have their text already. They are written side by side, so a
+   * crash may leave any of them new.
+   */
+  async update(texts: Readonly<Record<string, string>>, mode = PUBLIC_MODE): Promise<void> {
+    const disk = { ...this.#disk, syncDirectory: async () => {} };
+    const replace = async ([name, text]: readonly [string, string]): Promise<void> => {
+      const path = join(this.path, name);
+      if ((await readSmallFile(disk, path).catch(() => undefined)) !== text)
+        await writeAtomically(path, text, { mode, disk });
+    };
+    await this.#guard(async () => {
+      const results = await Promise.allSettled(Object.entries(texts).map(replace));
+      for (const result of results) if (result.status === "rejected") throw result.reason;
+      // Even if nothing was written, a process may have been killed before the names were durable.
+      await this.#disk.syncDirectory(this.path);
+    });
   }
 
   /** Renames a file to `NAME.1.ignored`. No reader takes it then, and it is not lost. */
   setAside(name: string): Promise<void> {
-    const path = join(this.#path, name);
+    const path = join(this.path, name);
     return this.#guard(async () => {
       const names = new Set(await this.#disk.list(dirname(path)).catch(unlessMissing));
       if (!names.has(basename(path))) return;
@@ -94,7 +105,7 @@ export class SmallFiles {
   }
 
   async #explainDenial(name: string, cause: unknown): Promise<void> {
-    if (this.#disk === nodeDisk && errorCode(cause) === "EACCES") await requireAccess(this.#path, ["", name], "read");
+    if (this.#disk === nodeDisk && errorCode(cause) === "EACCES") await requireAccess(this.path, ["", name], "read");
   }
 }
 
@@ -102,6 +113,10 @@ export class SmallFiles {
 export async function requireAccess(path: string, names: readonly string[], action: "read" | "write"): Promise<void> {
   const problem = await accessProblem(path, names, action);
   if (problem !== undefined) throw new NodeError("data-dir-damaged", problem);
+}
+
+export function missingFile(path: string, name: string): NodeError {
+  return new NodeError("data-dir-empty", `There is no node in ${path}, because ${name} is missing.`);
 }
 
 export function jsonText(value: unknown): string {

@@ -27,12 +27,18 @@ async function openStorage(nowMs = () => 0) {
   const onFailed = vi.fn((error) => {
     throw error;
   });
-  const storage = storageOf(files, dataDir, hardState, {
-    onPersisted: (token) => persisted(token),
-    onBound: () => {},
-    onSynced,
-    onFailed,
-  });
+  const storage = storageOf(
+    files,
+    dataDir,
+    { hardState, lastSignatures: [] },
+    {
+      onPersisted: (token) => persisted(token),
+      onBound: () => {},
+      onSynced,
+      onFailed,
+      hasPeers: () => true,
+    },
+  );
   onTestFinished(() => storage.close());
   return {
     files,

@@ -4,9 +4,10 @@
  */
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
-import { errorMessage } from "@sealane/wire";
+import { errorMessage, type TxId } from "@sealane/wire";
 import type { BindOutput, StorageOutput as LogStorageOutput } from "../../core/log/log-output.js";
-import type { HardState } from "../../core/state/replay.js";
+import type { Replay } from "../../core/state/replay.js";
+import { NOTHING_YET } from "../../core/state/restart.js";
 import { every } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
@@ -22,6 +23,8 @@ export interface StorageHandlers {
   /** Making entries or a vote durable took this long. A commit alone needs no sync. */
   onSynced(durationMs: number): void;
   onFailed(error: NodeError): void;
+  /** Whether the service has another voter than this node. */
+  hasPeers(): boolean;
 }
 
 /**
@@ -36,13 +39,23 @@ const LOOK_MS = 1_000;
 
 export type Storage = ReturnType<typeof storageOf>;
 
-export function storageOf(ledger: FileLedger, dataDir: DataDir, stored: HardState, handlers: StorageHandlers) {
+export function storageOf(
+  ledger: FileLedger,
+  dataDir: DataDir,
+  replay: Pick<Replay, "hardState" | "lastSignatures"> | undefined,
+  handlers: StorageHandlers,
+) {
   const { clock } = dataDir.environment;
   const own = new OwnFiles(dataDir, ledger);
+  const stored = replay?.hardState ?? NOTHING_YET;
   let queue: StorageOutput[] = [];
   let hardState = stored;
   /** The last commit whose entries are on the disk. A restart trusts all entries up to there. */
   let { commitSeqno } = stored;
+  /** The last signature at or before that commit, and all later ones. */
+  let signatures = replay?.lastSignatures ?? [];
+  /** The last signature on the disk. `hardState.durable` is the one in the record. */
+  let durable = signatures.at(-1);
   /** After a failure the disk may lack any earlier decision, so no later one is carried out. */
   let hasFailed = false;
   let hintWrittenMs = 0;
@@ -151,6 +164,7 @@ export function storageOf(ledger: FileLedger, dataDir: DataDir, stored: HardStat
       switch (output.type) {
         case "append":
           unchanged = Math.min(unchanged ?? ledger.lastSeqno, ledger.lastSeqno);
+          for (const { view, seqno, isSignature } of output.entries) if (isSignature) signatures.push({ view, seqno });
           // There is no `await` here if there is room, so the files get entries and `flush`
           // together.
           if (append(output.entries)) break;
@@ -159,6 +173,14 @@ export function storageOf(ledger: FileLedger, dataDir: DataDir, stored: HardStat
           ledger.append(output.entries);
           break;
         case "truncate":
+          signatures = signatures.filter(({ seqno }) => seqno <= output.to);
+          if (isAfter(durable, output.to)) durable = signatures.at(-1);
+          // A crash must not leave a record that takes these entries for lost.
+          if (isAfter(hardState.durable, output.to)) {
+            await ledger.flush();
+            await own.checkWritten(unchanged ?? ledger.lastSeqno);
+            await writeState();
+          }
           ledger.truncate(output.to);
           unchanged = Math.min(unchanged ?? ledger.lastSeqno, ledger.lastSeqno);
           break;
@@ -194,12 +216,26 @@ export function storageOf(ledger: FileLedger, dataDir: DataDir, stored: HardStat
     await ledger.flush();
     if (unchanged !== undefined) await own.checkWritten(unchanged);
     commitSeqno = committed;
+    durable = signatures.at(-1);
+    signatures.splice(
+      0,
+      signatures.findLastIndex(({ seqno }) => seqno <= committed),
+    );
+    isUrgent ||= isInNewChunk();
     if (isUrgent) await writeState();
     if (isUrgent || group.some(({ type }) => type === "append")) handlers.onSynced(clock.fineMs() - startMs);
     if (token !== undefined) handlers.onPersisted(token);
     if (boundTo !== undefined) handlers.onBound(boundTo);
     // No acknowledgement depends on the hint, so it comes last.
     if (hintIsDue()) await writeState();
+  }
+
+  /** If the record names a signature in the last chunk, a start notices its deletion. */
+  function isInNewChunk(): boolean {
+    const noted = hardState.durable?.seqno ?? 0;
+    if (durable === undefined || durable.seqno === noted || !dataDir.hasCopies) return false;
+    const filesFrom = (seqno: number): number => ledger.filesAfter(seqno - 1).length;
+    return noted < ledger.firstSeqno || filesFrom(noted) > filesFrom(durable.seqno);
   }
 
   /** A commit alone only renames finished chunks. Each lone write ends with such a group. */
@@ -223,7 +259,7 @@ export function storageOf(ledger: FileLedger, dataDir: DataDir, stored: HardStat
     // An older copy must not get a commit that it lacks. After a failed write, sizes prove nothing.
     if (!hasFailed || own.areLost) await dataDir.room.use(() => own.check());
     hintWrittenMs = clock.nowMs();
-    hardState = { ...hardState, commitSeqno };
+    hardState = { ...hardState, commitSeqno, durable, hasPeers: handlers.hasPeers() };
     await dataDir.writeHardState(hardState);
     hintedSeqno = hardState.commitSeqno;
   }
@@ -240,6 +276,10 @@ export function storageOf(ledger: FileLedger, dataDir: DataDir, stored: HardStat
       return hasFailed;
     },
   };
+}
+
+function isAfter(id: TxId | undefined, seqno: number): boolean {
+  return id !== undefined && id.seqno > seqno;
 }
 
 function asStorageError(cause: unknown): NodeError {

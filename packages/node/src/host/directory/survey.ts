@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { NodeError } from "../shared/errors.js";
 import { type Keyring, type NodeKeys, readService } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
-import { type KeyFiles, PRIVATE_FILE } from "./key-files.js";
+import { type KeyFiles, PRIVATE_FILE, PRIVATE_FILES } from "./key-files.js";
 import { checkLinkedFolders } from "./linked-folders.js";
 import type { NodeFile } from "./node-files.js";
 import { readKeys } from "./private-file.js";
@@ -56,7 +56,8 @@ export async function survey(dataDir: DataDir): Promise<Survey> {
   const names = await dataDir.names();
   if (dataDir.attestation === undefined && dataDir.environment.isShared) await checkLinkedFolders(path, names);
   const data = await firstDataFile(dataDir);
-  if (!names.includes(PRIVATE_FILE)) {
+  const has = (files: readonly string[]): boolean => files.some((name) => names.includes(name));
+  if (!has(PRIVATE_FILES)) {
     const other = names.find((name) => /^(checkpoint|ledger|snapshot)_[0-9]/.test(name));
     if (other !== undefined) {
       const what = `${path} holds a backup or ledger files, such as ${other}`;
@@ -73,7 +74,8 @@ export async function survey(dataDir: DataDir): Promise<Survey> {
     const what = `The node in ${path} ran without attestation, and an attested node takes no key from ${PRIVATE_FILE}`;
     throw new NodeError("bad-attestation", `${what}. Start it in the same way, or choose another directory.`);
   }
-  if (!names.includes("node.json")) throw damaged(`${path} has the keys of a node, but node.json is missing`, data);
+  if (!has(dataDir.nodeFile.names))
+    throw damaged(`${path} has the keys of a node, but node.json is missing, and has no copy`, data);
   const node = await readHeldNode(dataDir, keyFiles, data);
   if (data !== undefined || node.keyring === undefined) return node;
   const isFounder = node.file.nodes.length === 0 && node.file.formerServices === undefined;
@@ -91,7 +93,7 @@ export function keylessError({ path, attestation }: DataDir, name: string): Node
     const restore = "give this directory to `sealane restore` with a new --data-dir";
     return new NodeError("data-dir-damaged", `${what}. If it was the last node, ${restore}.`);
   }
-  const what = `${path} has ${name}, but node.private.json is missing`;
+  const what = `${path} has ${name}, but node.private.json is missing, and has no copy`;
   const restore = "If a restore was interrupted here, run it again";
   return new NodeError(
     "data-dir-damaged",
@@ -116,6 +118,10 @@ async function readHeldNode(dataDir: DataDir, keyFiles: KeyFiles, data: string |
   const file = await dataDir.readNode();
   const { suite, wrapping } = dataDir.environment;
   const both = `node.json and node.private.json in ${dataDir.path}`;
+  // If a checksum confirms one of the two files, only the other one can be wrong.
+  const [suspect, ...others] = [keyFiles.kept, dataDir.nodeFile].filter(({ isChecked }) => !isChecked);
+  const misfit = async (what: string): Promise<NodeError> =>
+    suspect === undefined || others.length > 0 ? damaged(what, data) : suspect.damaged();
   let read: ReturnType<typeof readKeys>;
   let serviceIds: readonly string[];
   try {
@@ -123,10 +129,10 @@ async function readHeldNode(dataDir: DataDir, keyFiles: KeyFiles, data: string |
     serviceIds = [file.serviceCertificate, ...(file.formerServices ?? [])].map((pem) => readService(suite, pem).id);
   } catch {
     // The error has no cause, because that may quote a key.
-    throw damaged(`A key or certificate of ${both} is invalid`, data);
+    throw await misfit(`A key or certificate of ${both} is invalid`);
   }
   const { node: keys, keyring } = read;
-  if (keys.id !== file.nodeId) throw damaged(`${both} belong to different nodes`, data);
+  if (keys.id !== file.nodeId) throw await misfit(`${both} belong to different nodes`);
   if (keyring === undefined && (file.certificate !== undefined || data?.startsWith("ledger/") === true))
     throw damaged(`One of ${both} is older than the other files`, data);
   // A node keeps the service key that it was given first, so that may be a former one.
