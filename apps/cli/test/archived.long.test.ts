@@ -96,6 +96,6 @@ test("archived entries are checked, backed up and restored, and those that are g
   expect(await verified()).toMatchObject({
     code: 1,
     out: expect.stringContaining('"ok":false'),
-    err: expect.stringContaining("has noted the commit of entry"),
+    err: expect.stringContaining("has noted that it had entry"),
   });
 });

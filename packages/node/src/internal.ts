@@ -1,5 +1,6 @@
 /** Entry point `@sealane/node/internal`, for sibling packages. It is not promised. */
 export type { ApiRequest } from "./host/api/api-server.js";
+export { backupSourceIn, noteBackupIn } from "./host/directory/backup-source.js";
 export { DataDir } from "./host/directory/data-dir.js";
 export type { NodePorts, PortHandlers } from "./host/ports.js";
 export { type Clock, pause } from "./host/shared/clock.js";

@@ -50,7 +50,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   if (lostEnd !== undefined) {
     const signed =
       result.lastSigned === undefined ? "" : ` The rest is valid, and signed up to ${formatTxId(result.lastSigned)}.`;
-    const what = `the node or backup has noted the commit of entry ${lostEnd.last}, but its ledger ends with entry ${lostEnd.first - 1}`;
+    const what = `the node or backup has noted that it had entry ${lostEnd.last}, but its ledger ends with entry ${lostEnd.first - 1}`;
     failures.push(`${what}.${signed} Put the newer files back, or replace it`);
   }
   if (json === true) {

@@ -1,6 +1,9 @@
 /** Opens what a restore reads: a backup, or the directory of a node that cannot start any more. */
+
+import { formatTxId } from "@sealane/wire";
 import { openChunkName } from "../chunks/chunk-name.js";
-import { type ChunkFile, orderChunks } from "../chunks/chunk-walk.js";
+import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
+import { vouchedBy } from "../chunks/damage-signs.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { describeHole, type ScannedTail } from "../chunks/scan.js";
 import { scanFiles } from "../chunks/scan-files.js";
@@ -50,13 +53,24 @@ export async function readablePart(place: Pick<BackupPlace, "files">): Promise<R
   try {
     const scanned = await scanFiles(files);
     const { end } = scanned;
-    if (end.type === "hole") throw new LedgerError("corrupt", describeHole(end));
+    if (end.type === "hole") throw new LedgerError("corrupt", `${describeHole(end)}. ${await wayOut(files, scanned)}`);
     const isTorn = end.type === "unfinished" && end.mayBeDamaged;
     return { contents: withFiles(await signedPart(chunks, scanned)), ...(isTorn && { torn: end.file }) };
   } catch (refusal) {
     if (!(refusal instanceof LedgerError)) throw refusal;
     return { contents: withFiles(files), refusal };
   }
+}
+
+/** Names the last signature before a hole, because only that much can be restored. */
+async function wayOut(files: readonly LedgerFile[], { chunks }: ScannedTail): Promise<string> {
+  const signed = chunks.findLast((chunk) => chunk.signed !== undefined)?.signed ?? (chunks[0]?.first ?? 1) - 1;
+  const { value: entry } = await entriesFrom({ files: async () => files }, signed)
+    .next()
+    .catch(() => ({ value: undefined }));
+  const accept =
+    entry?.seqno === signed ? `, or accept the loss and restore up to ${formatTxId(vouchedBy(entry.bytes).own)}` : "";
+  return `Use another node or a backup${accept}`;
 }
 
 /** A finished chunk ends with a signature. Its name shows that only once it is committed. */

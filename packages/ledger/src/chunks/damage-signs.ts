@@ -115,7 +115,7 @@ export class LeafCheck {
   }
 }
 
-function unlessMalformed<T>(read: () => T): T | undefined {
+export function unlessMalformed<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {

@@ -9,7 +9,7 @@
 
 import { basename, join } from "node:path";
 import { performance } from "node:perf_hooks";
-import { setTimeout as delay } from "node:timers/promises";
+import { setTimeout } from "node:timers";
 import { errorCode } from "@sealane/wire";
 import { type ChunkName, parseChunkName } from "../chunks/chunk-name.js";
 import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
@@ -29,15 +29,28 @@ const SEARCHES_MAX = 4;
 /** A listing is repeated only if all of its chunks have left the directory meanwhile. */
 const LISTINGS_MAX = 10;
 
+/** The part of a node's clock by which a reader waits for the rest of a write. */
+export interface ReaderClock {
+  fineMs(): number;
+  timeOfDayMs(): number;
+  after(delayMs: number, run: () => void, holdsProcess: true): unknown;
+}
+
+const systemClock: ReaderClock = {
+  fineMs: () => performance.now(),
+  timeOfDayMs: () => Date.now(),
+  after: (delayMs, run) => setTimeout(run, delayMs),
+};
+
 /** Lists the files whose names begin with `ledger_`, the chunks in their order. */
-export async function liveChunks(disk: Disk, directory: string): Promise<LedgerFile[]> {
+export async function liveChunks(disk: Disk, directory: string, clock = systemClock): Promise<LedgerFile[]> {
   for (let listings = 1; ; listings++) {
     const names = await listNames(disk, directory);
     const files = new Map<string, LedgerFile>();
     // The oldest chunk is committed first, and archived first. So in this order no committed chunk
     // follows another kind, and the archived ones leave no gap.
     for (const name of names.toReversed()) {
-      const file = await new MovingFile(disk, directory, name).describe(files.size === 0);
+      const file = await new MovingFile(disk, directory, name).describe(files.size === 0 ? clock : undefined);
       if (file !== undefined) files.set(file.name, file);
     }
     if (files.size > 0 || names.length === 0 || listings === LISTINGS_MAX) return [...files.values()].reverse();
@@ -74,13 +87,13 @@ class MovingFile {
   }
 
   /**
-   * @param isLast - Only the last chunk can be in the middle of a write.
+   * @param clock - Give it for the last chunk, which alone can be in the middle of a write.
    * @returns undefined if the file has left the directory, into an archive or in a rollback.
    */
-  async describe(isLast: boolean): Promise<LedgerFile | undefined> {
+  async describe(clock: ReaderClock | undefined): Promise<LedgerFile | undefined> {
     const listed = basename(this.#path);
     try {
-      const file = await (isLast ? this.#lookBetweenWrites() : this.#look());
+      const file = await (clock === undefined ? this.#look() : this.#lookBetweenWrites(clock));
       return this.#path === `${this.#directory}/${basename(this.#path)}` ? file : undefined;
     } catch (error) {
       // A name that stays, but cannot be opened, is a link that leads nowhere.
@@ -90,14 +103,15 @@ class MovingFile {
   }
 
   /** Half a write looks like the damage of a crash, which the verifier refuses. */
-  async #lookBetweenWrites(): Promise<LedgerFile> {
+  async #lookBetweenWrites(clock: ReaderClock): Promise<LedgerFile> {
     let file = await this.#look();
     if (chunkNamed(file.name)?.committed !== false || !(await this.#hasNode())) return file;
-    const changedMs = (await this.#disk.status?.(this.#path).catch(unlessMissing))?.mtimeMs ?? Date.now();
-    const untilMs = performance.now() + WRITE_MS_MAX - Math.max(0, Date.now() - changedMs);
+    const changedMs = (await this.#disk.status?.(this.#path).catch(unlessMissing))?.mtimeMs;
+    const untilMs =
+      clock.fineMs() + WRITE_MS_MAX - Math.max(0, changedMs === undefined ? 0 : clock.timeOfDayMs() - changedMs);
     while (await endsInWrite(file)) {
-      const isLate = performance.now() >= untilMs;
-      if (!isLate) await delay(LOOK_EVERY_MS);
+      const isLate = clock.fineMs() >= untilMs;
+      if (!isLate) await new Promise<void>((resolve) => clock.after(LOOK_EVERY_MS, resolve, true));
       file = await this.#look();
       if (isLate) break;
     }

@@ -1,13 +1,17 @@
 /** Brings the backup of a node up to date. */
-import { join } from "node:path";
-import { nativeSuite } from "@sealane/crypto/native";
+import type { CryptoSuite } from "@sealane/crypto";
 import { LedgerError } from "@sealane/ledger";
 import { type BackedUp, type BackupSource, backUp, backupPlace } from "@sealane/ledger/backup";
-import { ledgerDirectory, missingFromArchives } from "@sealane/ledger/files";
+import { missingFromArchives } from "@sealane/ledger/files";
 import { emptyFolderProblem } from "@sealane/ledger/files/internal";
-import { mayLackEntries, scanFiles } from "@sealane/ledger/internal";
-import { backupSource, holdsNode, noteBackup } from "@sealane/node";
-import { storedState } from "@sealane/node/files/internal";
+import {
+  backupSourceIn,
+  DataDir,
+  type Environment,
+  isUsed,
+  noteBackupIn,
+  systemEnvironment,
+} from "@sealane/node/internal";
 import { errorMessage, seqno } from "@sealane/wire";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
 import { OperateError, requireOptions } from "../errors.js";
@@ -15,7 +19,8 @@ import { stoppable } from "../stoppable.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 import { isDiskFull } from "./full-disk.js";
 import { knownCommit } from "./known-commit.js";
-import { lastSignature, lastSignedAlone, nodeFileIn } from "./unnoted.js";
+import { lossIn, type NodeLoss } from "./node-loss.js";
+import { lastSignature, lastSignedAlone } from "./unnoted.js";
 
 const FULL =
   "the node's disk is full, so the other nodes may have committed entries that it could not store. " +
@@ -23,6 +28,11 @@ const FULL =
 const UNKNOWN =
   "the node may be behind, because it has failed to write behind.json, or that file is damaged or missing. Back up another " +
   "node, or repeat when this one can write and has a primary. If it has both already, restart it";
+const ADVICE: Readonly<Record<NodeLoss["type"], string>> = {
+  gap: "Back up another node, or repeat when this one has caught up",
+  hole: "Confirmed writes may be missing, so back up another node, and check the disk of this one",
+  unfinished: "After a power failure, start the node and back up again. Otherwise check its disk",
+};
 
 export interface BackUpNodeOptions {
   /** The directory of the node, which may run meanwhile. */
@@ -60,14 +70,27 @@ export interface NodeBackedUp extends BackedUp {
  */
 export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBackedUp> {
   requireOptions(options, ["dataDir", "to"], ["serviceCertificate", "snapshotsKept", "dryRun", "signal"]);
-  const { dataDir, serviceCertificate = certificateOfNode(dataDir), snapshotsKept, dryRun = false, signal } = options;
-  const store = await openOwnStore(options.to);
-  if (await holdsNode(store.location))
+  return backUpNodeIn(systemEnvironment, options);
+}
+
+/** Like `backUpNode`, but takes the disk, the clock and randomness from this environment. */
+export async function backUpNodeIn(environment: Environment, options: BackUpNodeOptions): Promise<NodeBackedUp> {
+  const {
+    dataDir: path,
+    serviceCertificate = certificateOfNode(path, environment),
+    snapshotsKept,
+    dryRun = false,
+    signal,
+  } = options;
+  const { disk, suite, isShared } = environment;
+  const dataDir = new DataDir(path, undefined, undefined, environment);
+  const store = await openOwnStore(options.to, disk);
+  if (await isUsed(new DataDir(store.location, undefined, undefined, environment)))
     throw new OperateError("unsafe-location", `"${store.location}" holds a node. Choose another place for the backup`);
-  const problem = dryRun ? undefined : await emptyFolderProblem(store.location);
+  const problem = dryRun || !isShared ? undefined : await emptyFolderProblem(store.location);
   if (problem !== undefined) throw new OperateError("unsafe-location", problem);
   let unnoted: NodeBackedUp["leftOut"];
-  const node = backupSource(dataDir, (first, last) => {
+  const node = backupSourceIn(dataDir, (first, last) => {
     unnoted = { first, last };
   });
   const source: BackupSource = {
@@ -77,26 +100,30 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
     async committedSeqno() {
       unnoted = undefined;
       const noted = await node.committedSeqno();
-      unnoted = await signedPart(source, unnoted);
+      unnoted = await signedPart(suite, source, unnoted);
       return unnoted ? seqno(Math.max(noted, await lastSignedAlone(dataDir, source, unnoted.last))) : noted;
     },
   };
   const place = { ...backupPlace(store), ...stoppable(backupPlace(store), signal) };
-  const settings = { suite: nativeSuite, dryRun, ...(snapshotsKept !== undefined && { snapshotsKept }) };
+  const settings = { suite, dryRun, ...(snapshotsKept !== undefined && { snapshotsKept }) };
   const lackedBy = await knownCommit(dataDir, source.snapshots);
+  // The node may fill a gap during the run, but after the run has looked for its end.
+  const lossBefore = await lossIn(dataDir);
   const wasFull = await isDiskFull(dataDir, !dryRun);
-  const done = await withCertificate(serviceCertificate, (pem) =>
-    backUp(source, place, { ...settings, serviceCertificate: pem }),
+  const done = await withCertificate(
+    serviceCertificate,
+    (pem) => backUp(source, place, { ...settings, serviceCertificate: pem }),
+    environment,
   );
   const reached = done.last?.seqno;
   const leftOut = lacking(unnoted, reached);
-  const lacksState = (await storedState(dataDir)) === undefined;
+  const lacksState = (await dataDir.findHardState()) === undefined;
   if (lacksState && reached === undefined && leftOut !== undefined) {
     const why = "the node has entries, but no state.json that says which are committed";
     throw new LedgerError("gap", `nothing was backed up: ${why}. Put the file back, or back up another node`);
   }
   const found: Omit<NodeBackedUp, "ok" | "problems"> = { ...done, leftOut, ...(lacksState && { lacksState }) };
-  const problems = await problemsOf(dataDir, found);
+  const problems = await problemsOf(dataDir, found, (await lossIn(dataDir)) ?? lossBefore);
   const { committed, isUnknown } = await lackedBy(done.last);
   if (committed !== undefined && committed > (leftOut?.last ?? 0)) {
     const what = `the node is behind: its service has committed the entries up to ${committed} at least`;
@@ -109,35 +136,34 @@ export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBacked
   const warnings = [...(done.warnings ?? [])];
   // Without a new note, the alerts of the node go off.
   if (problems.length === 0 && !dryRun)
-    await noteBackup(dataDir, reached, (error) => {
+    await noteBackupIn(dataDir, reached, (error) => {
       const why = `its directory takes no note: ${errorMessage(error)}`;
       warnings.push(`the backup is good, but the metrics of the node will not show it, because ${why}`);
     });
   return { ...found, ok: problems.length === 0, problems, ...(warnings.length > 0 && { warnings }) };
 }
 
-async function signedPart({ ledger }: BackupSource, range: NodeBackedUp["leftOut"]): Promise<NodeBackedUp["leftOut"]> {
-  const last = range && (await lastSignature(ledger, range.first, range.last));
+async function signedPart(
+  suite: CryptoSuite,
+  { ledger }: BackupSource,
+  range: NodeBackedUp["leftOut"],
+): Promise<NodeBackedUp["leftOut"]> {
+  const last = range && (await lastSignature(suite, ledger, range.first, range.last));
   return range === undefined || last === undefined ? undefined : { first: range.first, last };
 }
 
-async function problemsOf(dataDir: string, found: Omit<NodeBackedUp, "ok" | "problems">): Promise<string[]> {
+async function problemsOf(
+  dataDir: DataDir,
+  found: Omit<NodeBackedUp, "ok" | "problems">,
+  loss: NodeLoss | undefined,
+): Promise<string[]> {
   const { leftOut, lacksState, lostByNode, startsAt = 1 } = found;
   const problems: string[] = [];
   if (leftOut !== undefined) {
     const what = `this run left out ${entries(leftOut)}, whose commit the node has not noted`;
     problems.push(`${what}. Confirmed writes may be among them. Back up again when the node runs and has a quorum`);
   }
-  // A rollback in a running node can disturb one look.
-  const look = async (): Promise<string | undefined> => {
-    const { end } = await scanFiles(await ledgerDirectory(join(dataDir, "ledger")).files());
-    return end.type !== "whole" && mayLackEntries(end) ? end.file : undefined;
-  };
-  const unreadable = (await look()) && (await look());
-  if (unreadable !== undefined) {
-    const what = `${unreadable} has an unreadable part, and confirmed writes may be in it or after it`;
-    problems.push(`${what}. After a power failure, start the node and back up again. Otherwise check its disk`);
-  }
+  if (loss !== undefined && lostByNode === undefined) problems.push(`${loss.what}. ${ADVICE[loss.type]}`);
   if (lacksState) {
     const what = "the node has no state.json, so this run cannot tell whether its ledger has lost entries";
     problems.push(`${what}. Put the file back, or back up another node`);
@@ -146,9 +172,9 @@ async function problemsOf(dataDir: string, found: Omit<NodeBackedUp, "ok" | "pro
     const what = `the node has lost ${entries(lostByNode)}`;
     problems.push(`${what}. Keep this backup, and put the files of the node back or replace the node`);
   }
-  if ((await nodeFileIn(dataDir)).retired === true)
+  if ((await dataDir.readNode().catch(() => undefined))?.retired === true)
     problems.push("the node was removed from its service, and gets no new entries. Back up another node from now on");
-  const missing = await missingFromArchives(join(dataDir, "ledger"), startsAt);
+  const missing = await missingFromArchives(dataDir.ledgerPath, startsAt, dataDir.disk);
   if (missing !== undefined) {
     const what = `the node's archives (${missing.folders.join(", ")}) lack ${entries({ first: missing.from, last: startsAt - 1 })}`;
     problems.push(`${what}. Put their files back, or mend the paths in archives.json`);

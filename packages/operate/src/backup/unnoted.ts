@@ -2,30 +2,34 @@
  * Judges the entries after the commit that a node has noted. A node notes a commit up to a second
  * after it has confirmed the write, so a killed node leaves confirmed writes among them.
  */
-import { nativeSuite as suite } from "@sealane/crypto/native";
+import type { CryptoSuite } from "@sealane/crypto";
 import {
   decodeEntry,
   entriesFrom,
   LedgerError,
-  type LedgerFile,
   type LedgerSource,
   type TableWatcher,
   verifiedEntries,
 } from "@sealane/ledger";
 import { type BackupSource, finishedChunk } from "@sealane/ledger/backup";
-import { storedNode } from "@sealane/node/files/internal";
+import { parseSnapshotName } from "@sealane/ledger/snapshot";
+import type { DataDir } from "@sealane/node/internal";
 import { fieldsOf, fromUtf8, type WriteSet } from "@sealane/wire";
+import { newestSnapshot } from "./known-commit.js";
 
 const NODES_TABLE = "public:ccf.gov.nodes.info";
-/** The name of a snapshot that has its receipt (docs/spec/ledger.md §10.1). */
-export const SNAPSHOT_NAME = /^snapshot_(\d+)_\d+\.committed$/;
 
 /**
  * Only an entry that a signature follows can be committed.
  * @returns the last entry from `first` to `last` that is a signature, or that may hide one because
  * it cannot be read. It returns undefined if no entry is like that.
  */
-export async function lastSignature(ledger: LedgerSource, first: number, last: number): Promise<number | undefined> {
+export async function lastSignature(
+  suite: CryptoSuite,
+  ledger: LedgerSource,
+  first: number,
+  last: number,
+): Promise<number | undefined> {
   const files = await ledger.files();
   // A committed chunk ends with a signature.
   const sealed = files.reduce((end, file) => Math.max(end, finishedChunk(file)?.last ?? 0), 0);
@@ -48,16 +52,12 @@ export async function lastSignature(ledger: LedgerSource, first: number, last: n
  * after a restart.
  * @returns the last valid signature up to `last` that this node has made alone, or 0.
  */
-export async function lastSignedAlone(dataDir: string, source: BackupSource, last: number): Promise<number> {
-  const { nodeId: own } = await nodeFileIn(dataDir);
-  if (typeof own !== "string") return 0;
+export async function lastSignedAlone(dataDir: DataDir, source: BackupSource, last: number): Promise<number> {
+  const own = (await dataDir.readNode().catch(() => undefined))?.nodeId;
+  if (own === undefined) return 0;
   // The newest snapshot spares the walk through the whole ledger.
-  const seqnoOf = ({ name }: LedgerFile): number => {
-    const at = Number(SNAPSHOT_NAME.exec(name)?.[1] ?? 0);
-    return at < last ? at : 0;
-  };
   const snapshots = await source.snapshots.files();
-  const base = snapshots.reduce((newest, file) => Math.max(newest, seqnoOf(file)), 0);
+  const base = newestSnapshot(snapshots, last);
   const chunks = (await source.ledger.files()).filter((file) => (finishedChunk(file)?.last ?? base + 1) > base);
   // A retired node may still be needed for a commit, until its retirement is known to be committed.
   const members = new Set<string>();
@@ -73,8 +73,8 @@ export async function lastSignedAlone(dataDir: string, source: BackupSource, las
     handleSnapshot: handleRows,
     handleEntry: async (_, changes) => handleRows(changes),
   };
-  const used = snapshots.filter((file) => base > 0 && seqnoOf(file) === base);
-  const checks = { suite, watcher, snapshots: { files: async () => used } };
+  const used = snapshots.filter(({ name }) => parseSnapshotName(name)?.seqno === base);
+  const checks = { suite: dataDir.environment.suite, watcher, snapshots: { files: async () => used } };
   let signed = 0;
   // The walk ends without an error at the first entry that a crash has torn.
   for await (const { entry } of verifiedEntries({ files: async () => chunks }, checks)) {
@@ -84,12 +84,7 @@ export async function lastSignedAlone(dataDir: string, source: BackupSource, las
   return signed;
 }
 
-/** @returns the fields of `node.json`, or none if it cannot be read. */
-export async function nodeFileIn(dataDir: string): Promise<Readonly<Record<string, unknown>>> {
-  return (await storedNode(dataDir).catch(() => undefined)) ?? {};
-}
-
-export function jsonIn(text: string): unknown {
+function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -16,12 +16,12 @@ import {
 } from "@sealane/ledger";
 import { missingFromArchives } from "@sealane/ledger/files";
 import { lastCheckpoint } from "@sealane/ledger/internal";
+import { storedState } from "@sealane/node/files/internal";
 import { errorCode } from "@sealane/wire";
 import { requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { type LedgerFiles, openLedgerFiles, wholeOf } from "../store/ledger-files.js";
 import { openOwnStore } from "../store/open-store.js";
-import { notedByNode } from "./committed-ledger.js";
 import { QuoteAudit, type QuoteFindings } from "./quotes.js";
 
 /** The clock of this machine may be this far behind those of the nodes. */
@@ -66,7 +66,7 @@ export type CheckedLedger =
       readonly timeAheadMs?: number;
       /** The entries from `from` to before `firstSeqno` are in none of the node's archives. */
       readonly missing?: { readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] };
-      /** The node or backup has noted the commit of these entries, but its ledger lacks them. */
+      /** The node or backup has noted that it had these entries, but its ledger lacks them. */
       readonly lostEnd?: { readonly first: number; readonly last: number };
     });
 
@@ -84,11 +84,14 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   const checkpointed = lastCheckpoint(await (await openOwnStore(await wholeOf(options.ledger))).list(["checkpoint_"]));
   for (let attempt = 1; ; attempt++) {
     // A node that runs notes a commit after it has written the entries. So this comes first.
-    const noted = Math.max(await notedCommit(directory), checkpointed);
-    const mayRepeat = attempt < ATTEMPTS_MAX && noted > 0 && existsSync(join(directory ?? "", "..", "occupant"));
+    const state = await stateBeside(directory);
+    const committed = Math.max(state?.commitSeqno ?? 0, checkpointed);
+    const noted = Math.max(committed, state?.durable?.seqno ?? 0, state?.gap?.had.seqno ?? 0);
+    const mayRepeat = attempt < ATTEMPTS_MAX && committed > 0 && existsSync(join(directory ?? "", "..", "occupant"));
     try {
       const result = await checkOnce(files, noted, options);
-      if (!mayRepeat || !("at" in result) || result.at.seqno <= noted) return result;
+      const firstBad = "at" in result ? result.at.seqno : (result.lostEnd?.first ?? 0);
+      if (!mayRepeat || firstBad <= committed) return result;
     } catch (error) {
       if (!mayRepeat || errorCode(error) !== "ENOENT") throw error;
     }
@@ -137,8 +140,8 @@ async function checkOnce(files: LedgerFiles, noted: number, options: CheckLedger
   };
 }
 
-/** @returns 0 unless the ledger is that of a node, and its `state.json` names a commit. */
-async function notedCommit(ledger: string | undefined): Promise<number> {
-  if (ledger === undefined || basename(resolve(ledger)) !== "ledger") return 0;
-  return notedByNode(join(ledger, "..")).catch(() => 0); // A ledger is valid without that file.
+/** @returns undefined unless the ledger is that of a node, and its `state.json` can be read. */
+async function stateBeside(ledger: string | undefined): ReturnType<typeof storedState> {
+  if (ledger === undefined || basename(resolve(ledger)) !== "ledger") return undefined;
+  return storedState(join(ledger, "..")).catch(() => undefined); // A ledger is valid without that file.
 }

@@ -1,18 +1,23 @@
 /** Shows the directory of a node as a backup, for a restore or a recovery. */
 import { join } from "node:path";
 import type { LedgerFile, LedgerSource } from "@sealane/ledger";
-import { isDirectory, snapshotDirectory, unlessMissing } from "@sealane/ledger/files";
+import { type LocalDisk, nodeDisk, snapshotDirectory, unlessMissing } from "@sealane/ledger/files";
 import { holding } from "@sealane/ledger/internal";
 
 /**
  * The node may run meanwhile. It renames chunks and removes snapshots, so this offers `hold`.
  * @param openChunks - `ledgerDirectory` or `ledgerWithArchives`.
  */
-export function nodeFiles(dataDir: string, openChunks: (directory: string) => LedgerSource): LedgerSource {
+export function nodeFiles(
+  dataDir: string,
+  openChunks: (directory: string) => LedgerSource,
+  disk: LocalDisk = nodeDisk,
+): LedgerSource {
   const [ledger, snapshots] = [join(dataDir, "ledger"), join(dataDir, "snapshots")];
   async function hold<T>(use: (files: readonly LedgerFile[]) => Promise<T>): Promise<T> {
     // In this order, the chunks have the entry that proves each snapshot.
-    return holding((await isDirectory(snapshots)) ? snapshotDirectory(snapshots) : undefined, async (held) => {
+    const hasSnapshots = (await disk.status(snapshots).catch(() => undefined))?.isFile() === false;
+    return holding(hasSnapshots ? snapshotDirectory(snapshots, disk) : undefined, async (held) => {
       const chunks = (await openChunks(ledger).files().catch(unlessMissing)) ?? [];
       return use([...inFolder("snapshots", await held.files()), ...inFolder("ledger", chunks)]);
     });

@@ -1,6 +1,6 @@
 /** Chooses the store for a location, and loads the S3 client only for a bucket. */
 import type { FileStore } from "@sealane/ledger/backup";
-import { directoryStore } from "@sealane/ledger/files";
+import { type Disk, directoryStore } from "@sealane/ledger/files";
 import type { LogSource } from "@sealane/ledger/witness";
 import { errorCode } from "@sealane/wire";
 import { OperateError } from "../errors.js";
@@ -32,11 +32,11 @@ export async function openLogSource(location: StoreLocation): Promise<LogSource>
 }
 
 /** Opens a store that can also list and write. */
-export async function openOwnStore(location: StoreLocation): Promise<FileStore> {
+export async function openOwnStore(location: StoreLocation, disk?: Disk): Promise<FileStore> {
   if (typeof location !== "string") return location;
   if (!location.startsWith("s3:")) {
     if (location.trim() === "" || /^[a-z][a-z0-9]*:\/\//i.test(location)) throw new OperateError("bad-option", NOT_OWN);
-    return directoryStore(location);
+    return directoryStore(location, disk);
   }
   const { s3Store } = await import("./s3-store.js").catch((cause: unknown) => {
     if (!/^(ERR_)?MODULE_NOT_FOUND$/.test(errorCode(cause) ?? "")) throw cause;

@@ -266,6 +266,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/ledger/append",
         "@sealane/ledger/proof",
         "@sealane/ledger/receipt",
+        "@sealane/ledger/snapshot",
         "@sealane/node",
         "@sealane/node/files",
         "@sealane/node/lock",

@@ -1,18 +1,11 @@
 /** The files in a node's directory that a backup copies, and the one that it leaves there. */
 
-import { readdir, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { type BackupSource, lastWritten } from "@sealane/ledger/backup";
-import {
-  type LocalDisk,
-  ledgerDirectory,
-  ledgerWithArchives,
-  nodeDisk,
-  snapshotDirectory,
-} from "@sealane/ledger/files";
-import { handOver } from "@sealane/ledger/files/internal";
-import { errorCode, type Seqno } from "@sealane/wire";
+import { type LocalDisk, nodeDisk, snapshotDirectory } from "@sealane/ledger/files";
+import { handOver, liveChunks, liveWithArchives } from "@sealane/ledger/files/internal";
+import { errorCode, type Seqno, utf8 } from "@sealane/wire";
+import { pause } from "../shared/clock.js";
 import { DataDir } from "./data-dir.js";
 import { readSmallFile } from "./small-files.js";
 
@@ -33,13 +26,18 @@ const LOOK_EVERY_MS = 50;
  * await backUp(backupSource("data/node0"), backupDirectory("/mnt/backup"), { suite, serviceCertificate });
  */
 export function backupSource(path: string, onLeftOut?: (first: number, last: number) => void): BackupSource {
-  const dataDir = new DataDir(path);
+  return backupSourceIn(new DataDir(path), onLeftOut);
+}
+
+/** Like `backupSource`, in the environment of the directory. */
+export function backupSourceIn(dataDir: DataDir, onLeftOut?: (first: number, last: number) => void): BackupSource {
+  const { disk, clock } = dataDir.environment;
   return {
-    ledger: ledgerWithArchives(dataDir.ledgerPath),
-    snapshots: snapshotDirectory(dataDir.snapshotsPath),
+    ledger: liveWithArchives(disk, dataDir.ledgerPath, clock),
+    snapshots: snapshotDirectory(dataDir.snapshotsPath, disk),
     isCommitStored: true,
     async committedSeqno() {
-      const written = await lastWritten(ledgerDirectory(dataDir.ledgerPath));
+      const written = await lastWritten({ files: () => liveChunks(disk, dataDir.ledgerPath, clock) });
       const noted = await notedCommit(dataDir, written);
       if (noted < written) onLeftOut?.(noted + 1, written);
       return noted;
@@ -49,7 +47,9 @@ export function backupSource(path: string, onLeftOut?: (first: number, last: num
 
 /** Without the wait, a backup would lack a write that a client saw committed a moment ago. */
 async function notedCommit(dataDir: DataDir, written: number): Promise<Seqno> {
-  const ageMs = Math.max(0, Date.now() - (await lastChangeMs(dataDir.ledgerPath)));
+  const { clock } = dataDir.environment;
+  const changedMs = await lastChangeMs(dataDir);
+  const ageMs = Math.max(0, clock.timeOfDayMs() - changedMs);
   // Looks are counted in place of time, because a machine that stands still delays the node too.
   let looksLeft = (NOTED_MS_MAX - ageMs) / LOOK_EVERY_MS;
   for (let before: Seqno | undefined; ; looksLeft--) {
@@ -58,14 +58,18 @@ async function notedCommit(dataDir: DataDir, written: number): Promise<Seqno> {
     if (commitSeqno > (before ?? commitSeqno)) looksLeft = NOTED_MS_MAX / LOOK_EVERY_MS;
     before = commitSeqno;
     if (commitSeqno >= written || looksLeft <= 0) return commitSeqno;
-    await delay(LOOK_EVERY_MS);
+    await pause(clock, LOOK_EVERY_MS);
   }
 }
 
 /** When the chunks that are not committed last changed. A chunk that is gone was just renamed. */
-async function lastChangeMs(ledgerPath: string): Promise<number> {
-  const names = (await readdir(ledgerPath).catch(() => [])).filter((name) => !name.endsWith(".committed"));
-  const changedMs = (name: string) => stat(join(ledgerPath, name)).then(({ mtimeMs }) => mtimeMs, Date.now);
+async function lastChangeMs({ ledgerPath, environment: { disk, clock } }: DataDir): Promise<number> {
+  const names = (await disk.list(ledgerPath).catch(() => [])).filter((name) => !name.endsWith(".committed"));
+  const changedMs = (name: string) =>
+    disk.status(join(ledgerPath, name)).then(
+      ({ mtimeMs }) => mtimeMs,
+      () => clock.timeOfDayMs(),
+    );
   return Math.max(0, ...(await Promise.all(names.map(changedMs))));
 }
 
@@ -78,10 +82,31 @@ const BACKED_UP = "backed-up";
  * @param onFailed - Hears of every other reason why there is no note, such as a full disk.
  */
 export async function noteBackup(path: string, lastSeqno?: number, onFailed?: (error: unknown) => void): Promise<void> {
-  await writeFile(join(path, BACKED_UP), `${lastSeqno ?? ""}`).catch((error: unknown) => {
+  await noteBackupIn(new DataDir(path), lastSeqno, onFailed);
+}
+
+/** Like `noteBackup`, in the environment of the directory. */
+export async function noteBackupIn(
+  dataDir: DataDir,
+  lastSeqno?: number,
+  onFailed?: (error: unknown) => void,
+): Promise<void> {
+  const { disk, isShared } = dataDir.environment;
+  const path = join(dataDir.path, BACKED_UP);
+  try {
+    // The note is written in place, because a backup may have the right to this one file alone.
+    const file = await disk.open(path, "create").catch((error: unknown) => {
+      if (errorCode(error) !== "EEXIST") throw error;
+      return disk.open(path, "write");
+    });
+    await file
+      .truncate(0)
+      .then(() => file.write([utf8(`${lastSeqno ?? ""}`)], 0))
+      .finally(() => file.close());
+  } catch (error) {
     if (!["EACCES", "EPERM", "EROFS"].includes(errorCode(error) ?? "")) onFailed?.(error);
-  });
-  await handOver(join(path, BACKED_UP));
+  }
+  if (isShared) await handOver(path);
 }
 
 /**

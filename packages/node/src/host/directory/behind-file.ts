@@ -11,6 +11,7 @@
  */
 import { join } from "node:path";
 import { type Disk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { errorCode } from "@sealane/wire";
 import { shape } from "@sealane/wire/internal";
 import { NodeError } from "../shared/errors.js";
 import { cannotUse, type SmallFiles } from "./small-files.js";
@@ -56,6 +57,23 @@ export class BehindFile {
       throw cannotUse(join(this.#directory, NOTE), "written", cause);
     }
     this.state = note !== undefined && (isFirst || names.includes(VALID)) ? "written" : "lost";
+  }
+
+  /**
+   * Reads the note from outside, while the node may run.
+   * @returns `isCurrent` is false if the primary may have committed more.
+   */
+  async read(): Promise<Committed & { readonly isCurrent: boolean }> {
+    // The node may remove `behind.valid`, or make it again, at any moment.
+    const names = (): Promise<string[]> => this.#files.names().catch(() => []);
+    const before = await names();
+    try {
+      const note = await this.#files.readJson(NOTE, Committed);
+      return { ...note, isCurrent: before.includes(VALID) && (await names()).includes(VALID) };
+    } catch (error) {
+      // An embedded ledger has no note, and neither has a node of an earlier release.
+      return { ...NOT_BEHIND, isCurrent: errorCode(error) === "data-dir-empty" && !before.includes(KEPT) };
+    }
   }
 
   /** Unlike the node's other files, this one does not wait for room on a full disk. */

@@ -48,7 +48,9 @@ export interface BlockingDisk {
   existsSync(path: string): boolean;
   renameSync(from: string, to: string): void;
   rmSync(path: string, options?: { readonly force: boolean }): void;
-  statfsSync(path: string): Pick<fs.StatsFs, "bavail" | "blocks" | "bsize">;
+  statfsSync(
+    path: string,
+  ): Pick<fs.StatsFs, "bavail" | "blocks" | "bsize"> & Partial<Pick<fs.StatsFs, "files" | "ffree">>;
 }
 
 export interface NodeRequest {
