@@ -101,6 +101,12 @@ describe("a gap", () => {
     expect(hasEnded(node)).toBe(false);
   });
 
+  test("stays while the log is long enough, but not yet compared with that of the primary", () => {
+    const node = withGap(ENTRIES);
+    filling(node, 2, 2, { nonce: NONCE, seqno: 6 });
+    expect(hasEnded(node)).toBe(false);
+  });
+
   test("ends with a durable entry of a later view, but not with the view alone", () => {
     const node = withGap([], UNKNOWN, DURABLE);
     const entries = log("2 2s 3s", [a, b, c]);

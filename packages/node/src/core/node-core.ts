@@ -293,7 +293,7 @@ function groundwork({ machine, log, entryReads, peers, forwarder }: NodeParts, s
       "snapshot-stored": ({ seqno: at, failure }) => log.snapshots.handleStored(at, failure),
       entries: ({ id, entries, firstHeld, problem }, nowMs) =>
         entryReads.handleEntries(id, entries, nowMs, firstHeld, problem),
-      load: (wanted) => sender.load(wanted),
+      load: (wanted, nowMs) => sender.load(wanted, nowMs),
       send({ to, message }, nowMs) {
         // This message begins a new view, so the answers of this view go first.
         if (message.type === "propose-request-vote") forwarder.sendReplies(nowMs);

@@ -179,8 +179,12 @@ export function hostRoutes(): Target[] {
     pieces: async function* () {},
   };
   const endpoint = snapshotEndpoint(store, { serviceSince: 1, snapshotSender: () => "anybody" });
-  const files = { read: async () => [utf8("entry")], chunkWith: async () => undefined };
-  const past = pastEndpoint(files, { isTrustedNode: () => true }, { failed() {}, worked() {} });
+  const files = { readChecked: async () => [utf8("entry")], checkedChunk: async () => undefined };
+  const past = pastEndpoint(
+    files,
+    { isTrustedNode: () => true, replication: { commitSeqno: 100, durableSeqno: 100 } },
+    { failed() {}, worked() {} },
+  );
   const send = async (path: string, range: string): Promise<void> => {
     const route = hostRouteOf(path);
     if (route === undefined || !/snapshot|:seqno/.test(route)) return; // These get to no endpoint.

@@ -39,10 +39,10 @@ export interface ReadOutput {
 export type EntryRange = Pick<ReadOutput, "from" | "through" | "bytesMax">;
 
 /**
- * Which entries of a read must open as the committed ones: the `first` or all that come from
- * `elsewhere` than the node's own files, or `all` from anywhere.
+ * Which entries of a read must open as the committed ones: `all`, or only the `first` one that
+ * another source than the node's own files gives.
  */
-export type Checked = "first" | "elsewhere" | "all";
+export type Checked = "first" | "all";
 
 /**
  * @param entries - Consecutive entries from `from` on. There are fewer than requested, or none, if
@@ -95,22 +95,30 @@ export class EntryReads {
     this.#ask({ range, checked, done, source: undefined });
   }
 
+  /** Like `read` with `all`, but it leaves out the node's own files. */
+  readElsewhere(range: EntryRange, done: Done, nowMs: number): void {
+    const holdings = this.hasOtherSources ? this.#others?.holdings : undefined;
+    const [source, ...left] = holdings === undefined ? [] : this.#sourcesOf(range.from, holdings, nowMs);
+    if (source === undefined) done([], nowMs, "");
+    else this.#ask({ range, checked: "all", done, source, left });
+  }
+
   /** @param problem - Why the host could not read a source that should have the entry. */
   handleEntries(id: number, entries: readonly Uint8Array[], nowMs: number, firstHeld?: Seqno, problem?: string): void {
     const reading = this.#open.get(id);
     this.#open.delete(id);
     if (reading === undefined) return;
     const { range, source, done } = reading;
+    const good = this.#others === undefined ? entries : entries.slice(0, goodOf(entries, reading, this.#others));
     const others = this.hasOtherSources ? this.#others : undefined;
     if (others === undefined) {
       done(
-        entries,
+        good,
         nowMs,
         `${firstHeld === undefined ? "" : ` It holds entries from ${firstHeld} on.`} Ask another node.`,
       );
       return;
     }
-    const good = entries.slice(0, goodOf(entries, reading, others));
     if (good.length > 0) {
       if (source !== undefined) this.#handleSuccess(source);
       done(good, nowMs, "");

@@ -22,7 +22,13 @@ const MESSAGE: AppendEntries = {
 /** A primary in view 3. Its entries are in files, and its channels have keys. */
 class World {
   readonly reads = new OutputQueue<ReadOutput>();
-  readonly entryReads = new EntryReads(this.reads);
+  readonly replica = { durableSeqno: 6, peers: [{ node: peer }] };
+  readonly holdings = { own: { archives: [] }, others: [{ apiAddress: "other:1" }], holdersOf: () => [] };
+  /** An intact entry is its seqno. */
+  readonly entryReads = new EntryReads(this.reads, {
+    holdings: this.holdings,
+    isCommitted: ([byte], at) => byte === at,
+  });
   readonly sent: TransmitOutput[] = [];
   inMemory: Payload | undefined;
   /** What the replica has heard of loads, and the messages with which it answers. */
@@ -31,6 +37,7 @@ class World {
   hasKeys = true;
   readonly sender = messageSender({
     log: {
+      replica: this.replica,
       handleLoaded: (token, from, entryBytes) => {
         this.told.push([token, from, entryBytes]);
         for (const message of this.replies) this.reads.later(() => this.sender.send(peer, message, 0));
@@ -45,10 +52,15 @@ class World {
     outputs: { push: (output) => this.sent.push(output), observe: undefined, later: (work) => this.reads.later(work) },
   });
 
-  load(entries): void {
-    this.sender.load({ type: "load", token: 7, to: peer, from: 5, through: 6, bytesMax: 100 });
-    this.entryReads.handleEntries(this.reads.pollOutput().id, entries, 0);
-    this.reads.endInput();
+  /** @param answers - What each source has, in the order of the reads. @returns those sources. */
+  load(...answers): string[] {
+    this.sender.load({ type: "load", token: 7, to: peer, from: 5, through: 6, bytesMax: 100 }, 0);
+    return answers.map((entries) => {
+      const { id, source } = this.reads.pollOutput();
+      this.entryReads.handleEntries(id, entries, 0);
+      this.reads.endInput();
+      return source?.apiAddress ?? "own";
+    });
   }
 
   /** The entries of each message that was sent. */
@@ -85,12 +97,32 @@ describe("MessageSender", () => {
 
   it("tells the replica of a read that has failed, and of no entry that it did not ask for", () => {
     const world = new World();
-    world.load([]);
+    world.load([], []);
     world.load([...ENTRIES, ...ENTRIES]);
     expect(world.told).toEqual([
       [7, 5, []],
       [7, 5, [1, 1]],
     ]);
+  });
+
+  it("sends no damaged entry, but notes the damage and takes the entry from another node", () => {
+    const world = new World();
+    const damaged = new Uint8Array([0]);
+    world.load([ENTRIES[0], damaged]);
+    expect(world.load([damaged, ENTRIES[1]], ENTRIES)).toEqual(["own", "other:1"]);
+    expect(world.told).toEqual([
+      [7, 5, [1]],
+      [7, 5, [1, 1]],
+    ]);
+    expect(world.holdings.isDamaged).toBe(true);
+  });
+
+  it("asks other nodes first for a peer that keeps refusing, and for what is not durable here", () => {
+    const world = new World();
+    world.replica.peers = [{ node: peer, refusesAfter: 4 }];
+    expect(world.load([], ENTRIES)).toEqual(["other:1", "own"]);
+    Object.assign(world.replica, { peers: [], durableSeqno: 4 });
+    expect([world.load([]), world.reads.pollOutput()]).toEqual([["other:1"], undefined]);
   });
 
   it("neither sends nor reads entries that were rolled back", () => {

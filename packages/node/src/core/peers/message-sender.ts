@@ -2,7 +2,7 @@
  * Sends consensus messages. Each message begins with a header that is sealed for one peer. The
  * entries follow, exactly as they are in the ledger.
  */
-import { equalBytes, type NodeId, type Seqno } from "@sealane/wire";
+import { equalBytes, type NodeId, type Seqno, seqno } from "@sealane/wire";
 import {
   type AppendEntries,
   type ConsensusMessage,
@@ -18,16 +18,16 @@ import type { ReplicatedLog } from "../log/replicated-log.js";
 import type { Payload, Payloads } from "./payloads.js";
 import type { Peers, TransmitOutput } from "./peers.js";
 
-/** One read for a peer returns at most this many bytes. Hashing more would hold up a turn. */
-const READ_BYTES_MAX = 4 * 1024 * 1024;
+/** One read for a peer returns at most this many bytes. Checking more would hold up a turn. */
+const READ_BYTES_MAX = 1024 * 1024;
 
 type LoadEvent = Extract<LogEvent, { type: "load" }>;
 
 export interface SenderParts {
-  readonly log: Pick<ReplicatedLog, "handleLoaded">;
+  readonly log: Pick<ReplicatedLog, "handleLoaded" | "replica">;
   readonly payloads: Payloads;
   readonly peers: Pick<Peers, "seal">;
-  readonly entryReads: Pick<EntryReads, "read">;
+  readonly entryReads: Pick<EntryReads, "read" | "readElsewhere">;
   readonly outputs: Outputs<TransmitOutput>;
 }
 
@@ -62,9 +62,10 @@ export function messageSender({ log, payloads, peers, entryReads, outputs }: Sen
 
   /**
    * Asks the host for entries that are no longer in memory. The replica counts them as sent only
-   * when they are here, and then cuts them into messages.
+   * when they are here, and then cuts them into messages. Each of them must open as the
+   * committed entry, or it comes from another source.
    */
-  function load({ token, to, from, through, bytesMax }: LoadEvent): void {
+  function load({ token, to, from, through, bytesMax }: LoadEvent, askedMs: number): void {
     const handleRead = (read: readonly Uint8Array[], nowMs: number): void => {
       const entries = read.slice(0, through - from + 1);
       loaded.set(to, { from, entries });
@@ -76,12 +77,25 @@ export function messageSender({ log, payloads, peers, entryReads, outputs }: Sen
       );
       outputs.later(() => loaded.delete(to));
     };
-    entryReads.read({ from, through, bytesMax: Math.min(bytesMax, READ_BYTES_MAX) }, handleRead, "elsewhere");
+    const range = { from, through, bytesMax: Math.min(bytesMax, READ_BYTES_MAX) };
+    // After this entry, the files may still have entries that were rolled back.
+    const stored = seqno(Math.min(through, log.replica.durableSeqno));
+    const readOwn = (nowMs: number): void =>
+      from > stored ? handleRead([], nowMs) : entryReads.read({ ...range, through: stored }, handleRead, "all");
+    // An entry's tag does not cover its flags. Only the peer sees that damage, at the next signature.
+    const isRefused = log.replica.peers.some(({ node, refusesAfter }) => node === to && refusesAfter !== undefined);
+    if (from <= stored && !isRefused) readOwn(askedMs);
+    else
+      entryReads.readElsewhere(
+        range,
+        (read, nowMs) => (read.length > 0 ? handleRead(read, nowMs) : readOwn(nowMs)),
+        askedMs,
+      );
   }
 
-  function loadedFor(to: NodeId, { prevSeqno, seqno }: AppendEntries): Payload | undefined {
+  function loadedFor(to: NodeId, { prevSeqno, seqno: last }: AppendEntries): Payload | undefined {
     const { from = 0, entries = [] } = loaded.get(to) ?? {};
-    const [start, end] = [prevSeqno + 1 - from, seqno + 1 - from];
+    const [start, end] = [prevSeqno + 1 - from, last + 1 - from];
     return start >= 0 && end <= entries.length ? payloads.from(entries.slice(start, end)) : undefined;
   }
 

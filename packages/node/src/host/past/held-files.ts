@@ -3,13 +3,21 @@
  * what `sealane ledger archive` moves while the node runs.
  */
 import { join } from "node:path";
-import { LedgerError } from "@sealane/ledger";
-import { type FinishedChunk, finishedChunk, type Leaf, leafBefore } from "@sealane/ledger/backup";
+import { decodeEntry, LedgerError } from "@sealane/ledger";
+import {
+  checkEarlierChunk,
+  type FinishedChunk,
+  finishedChunk,
+  type Leaf,
+  leafBefore,
+  readChunk,
+} from "@sealane/ledger/backup";
 import { type ArchiveNote, directoryStore, type FileLedger, ledgerFile, readArchiveNote } from "@sealane/ledger/files";
 import { errorCode, seqno } from "@sealane/wire";
 import type { Held } from "../../core/log/holdings.js";
 import { AsideChunks } from "../directory/aside-chunks.js";
 import type { DataDir } from "../directory/data-dir.js";
+import { nextTurn } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
 import { Archive, type ArchiveStore, type EntryCheck } from "./archive.js";
 
@@ -28,6 +36,7 @@ export class HeldFiles {
   readonly #ledger: FileLedger;
   readonly #dataDir: DataDir;
   readonly #problems: Problems;
+  readonly #isCommitted: EntryCheck;
   readonly #open: (store: string | ArchiveStore) => Archive;
   readonly #given: readonly Archive[];
   #noted: readonly Archive[] = [];
@@ -46,6 +55,7 @@ export class HeldFiles {
     this.#ledger = ledger;
     this.#dataDir = dataDir;
     this.#problems = problems;
+    this.#isCommitted = isCommitted;
     const { clock } = dataDir.environment;
     this.#open = (given) => {
       const disk = dataDir.diskFor(typeof given === "string" ? given : given.location);
@@ -125,11 +135,39 @@ export class HeldFiles {
     return (await this.#firstGood(from, through, bytesMax))?.entries ?? [];
   }
 
-  async chunkWith(at: number): Promise<FinishedChunk | undefined> {
+  /** Reads committed entries for another node, up to the first damaged one. @throws at that one. */
+  async readChecked(from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
+    const entries = await this.read(from, through, bytesMax);
+    const bad = entries.findIndex((bytes, index) => !this.#isCommitted(bytes, from + index));
+    if (bad !== 0) return bad < 0 ? entries : entries.slice(0, bad);
+    this.#dataDir.damage.isKnown ||= from >= this.#ledger.firstSeqno;
+    const file = this.#ledger.committedChunkName(from) ?? "the newest chunks";
+    throw new LedgerError("corrupt", `entry ${from} in ${file} is damaged`);
+  }
+
+  /** Finds a chunk for another node, and checks every byte of it. @throws if it is damaged. */
+  async checkedChunk(at: number, commitSeqno: number): Promise<FinishedChunk | undefined> {
     await this.follow();
+    const { disk, ledgerPath, environment } = this.#dataDir;
     const name = this.#ledger.committedChunkName(at);
-    if (name === undefined) return (await this.#firstGood(at, at, 1))?.archive.chunkWith(at, this.#movedMs);
-    return finishedChunk(await ledgerFile(this.#dataDir.disk, join(this.#dataDir.ledgerPath, name), name));
+    const chunk =
+      name === undefined
+        ? await (await this.#firstGood(at, at, 1))?.archive.chunkWith(at, this.#movedMs)
+        : finishedChunk(await ledgerFile(disk, join(ledgerPath, name), name));
+    if (chunk === undefined || chunk.last > commitSeqno) return undefined;
+    try {
+      // The last entry is a signature, and its hashes vouch for all others.
+      const [last = new Uint8Array()] = await readChunk(chunk, chunk.last, chunk.last, 1);
+      if (!this.#isCommitted(last, chunk.last)) throw new LedgerError("corrupt", `the end of ${chunk.name} is damaged`);
+      const leaf = { seqno: chunk.last, hash: decodeEntry(environment.suite, undefined, last).leaf };
+      await checkEarlierChunk(environment.suite, chunk, leaf, () => nextTurn(environment.clock));
+      return chunk;
+    } catch (error) {
+      // A file that cannot be read may only have been archived.
+      const isDamage = error instanceof LedgerError && !["not-found", "storage-failed"].includes(error.code);
+      this.#dataDir.damage.isKnown ||= isDamage && name !== undefined;
+      throw error;
+    }
   }
 
   /** The leaf of the entry before this one, as the first signature from there on lists it. */

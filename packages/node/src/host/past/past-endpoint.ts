@@ -14,12 +14,12 @@ import type { HeldFiles } from "./held-files.js";
 import { CHUNK_HEADER } from "./past-client.js";
 
 const BYTES = "application/octet-stream";
-/** The most bytes in one answer, unless a single entry is longer. */
-const ENTRIES_BYTES_MAX = 4 * 1024 * 1024;
+/** The most bytes in one answer, unless a single entry is longer. One turn checks them all. */
+const ENTRIES_BYTES_MAX = 1024 * 1024;
 
 export function pastEndpoint(
-  files: Pick<HeldFiles, "read" | "chunkWith">,
-  core: Pick<NodeCore, "isTrustedNode">,
+  files: Pick<HeldFiles, "readChecked" | "checkedChunk">,
+  core: Pick<NodeCore, "isTrustedNode"> & { readonly replication: Record<"commitSeqno" | "durableSeqno", number> },
   problems: Pick<Problems, "failed" | "worked">,
   clock: Clock = systemClock,
 ) {
@@ -37,16 +37,21 @@ export function pastEndpoint(
     const through = numberOf('"through"', query.through ?? `${from}`);
     const bytesMax = Math.min(ENTRIES_BYTES_MAX, numberOf('"bytes"', query.bytes ?? `${ENTRIES_BYTES_MAX}`));
     if (through < from) throw malformed('"through" must not be below the seqno.');
-    const entries = await watched(from, files.read(from, through, bytesMax));
+    // This node can check only what is committed. After `durableSeqno` its files may be out of date.
+    const last = Math.min(through, core.replication.commitSeqno, core.replication.durableSeqno);
+    const entries = last < from ? [] : await watched(from, files.readChecked(from, last, bytesMax));
     if (entries.length === 0) throw notHeld(from);
     return { status: 200, body: concatBytes(...entries), contentType: BYTES };
   }
 
   async function chunk(at: number, remoteAddress: string | undefined): Promise<FileAnswer> {
-    const found = await watched(at, files.chunkWith(at));
-    if (found === undefined) throw notHeld(at);
     const place = places.take(remoteNetwork(remoteAddress ?? ""), true, clock.nowMs());
     if (place === undefined) throw overloaded("This node is already sending too many chunks.");
+    const found = await watched(at, files.checkedChunk(at, core.replication.commitSeqno)).catch(() => undefined);
+    if (found === undefined) {
+      place.free();
+      throw notHeld(at);
+    }
     return {
       status: 200,
       headers: { "content-type": BYTES, [CHUNK_HEADER]: found.name },
