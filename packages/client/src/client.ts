@@ -325,8 +325,8 @@ export class ServiceClient implements RecordsClient {
 
   async state(options: CallOptions = {}): Promise<NodeState> {
     warnOfUnknown("state", options);
-    // Otherwise a node takes this for an earlier client, which refuses version 3 of a channel.
-    const headers = { accept: "application/json; channel=3" };
+    // Otherwise a node takes this for an earlier client, which refuses what is newer.
+    const headers = { accept: "application/json; channel=3; gap=1" };
     return this.#exchange.ask({ ...get("/node/state", json(parseNodeState)), headers }, this.#deadline(options));
   }
 

@@ -28,7 +28,7 @@ export function addStatus(program: Command, io: Io): void {
     summary: "show whether the service works, and its nodes",
     description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-      "nodes that ask to join. The exit code is 1 if the service cannot commit, if it has no node to spare that keeps up and can lead, if a node has found a damaged file, or if no node has the oldest entries.",
+      "nodes that ask to join. The exit code is 1 if the service cannot commit, if it has no node to spare that keeps up and can lead, if a node has found a damaged file or may have lost entries, or if no node has the oldest entries.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
   }).option(
     "--json",
@@ -57,7 +57,7 @@ export function addStatus(program: Command, io: Io): void {
       io.warnLine("sealane: this ledger is embedded, so nothing listens at its addresses.");
     warnOfLedgerTime(io, time?.aheadMs);
     const fingerprint = serviceIdOf(network.serviceCertificate);
-    const ok = verdictOf(lateness, upgrade, past).isHealthy;
+    const ok = verdictOf(node, lateness, upgrade, past).isHealthy;
     const { late } = lateness;
     // Programs poll the JSON while nodes are away, and take another exit code for no answer.
     if (options.json === true) {
@@ -70,6 +70,7 @@ export function addStatus(program: Command, io: Io): void {
 }
 
 function verdictOf(
+  node: NodeState,
   { best, late }: Lateness,
   upgrade: UpgradeState | undefined,
   past: PastState | undefined,
@@ -77,15 +78,19 @@ function verdictOf(
   const soundness = soundnessOf(best, late, upgrade);
   if (upgrade?.application?.failure)
     return { ...soundness, isHealthy: false, reason: "refuses calls, because a migration has failed" };
-  if (past?.nodes.some(({ holds }) => holds?.damaged))
-    return { ...soundness, isHealthy: false, reason: `${soundness.reason}. A node has a damaged file` };
-  if (past !== undefined && lacksOldestEntries(past))
-    return {
-      ...soundness,
-      isHealthy: false,
-      reason: `${soundness.reason}. No node that answers has the oldest entries`,
-    };
-  return soundness;
+  const troubles = [
+    ...(nodesWithGaps(node, past).length > 0 ? ["A node may have lost entries"] : []),
+    ...(past?.nodes.some(({ holds }) => holds?.damaged) ? ["A node has a damaged file"] : []),
+    ...(past !== undefined && lacksOldestEntries(past) ? ["No node that answers has the oldest entries"] : []),
+  ];
+  const isHealthy = soundness.isHealthy && troubles.length === 0;
+  return { ...soundness, isHealthy, reason: [soundness.reason, ...troubles].join(". ") };
+}
+
+/** The asked node knows best about itself, also while it has no primary to report to. */
+function nodesWithGaps({ nodeId, gap }: NodeState, past: PastState | undefined): readonly string[] {
+  const others = past?.nodes.filter(({ id, holds }) => id !== nodeId && holds?.gap) ?? [];
+  return [...(gap ? [nodeId] : []), ...others.map(({ id }) => id)];
 }
 
 /** @returns undefined when the primary does not answer, or runs release 0.1.0. */
@@ -111,12 +116,14 @@ export function statusLines(
   fingerprint?: string,
   lateness: Lateness = { best: node, late: past?.late },
 ): string[] {
-  const { reason, missing } = verdictOf(lateness, upgrade, past);
+  const { reason, missing } = verdictOf(node, lateness, upgrade, past);
   const rows: [label: string, text: string | undefined][] = [
     ["service", reason],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),
     ...lateTexts(lateness).map((text) => ["late", text] satisfies [string, string]),
-    ...unableToLead(upgrade).map((id) => ["unfit", unfitText(id, network)] satisfies [string, string]),
+    ...stuckNodes(lateness).map((id) => rowOf("stuck", id, network)),
+    ...nodesWithGaps(node, past).map((id) => rowOf("gap", id, network)),
+    ...unableToLead(upgrade).map((id) => rowOf("unfit", id, network)),
     ["node", node.nodeId],
     ["phase", node.phase],
     ["role", `${node.role} in view ${node.view}`],
@@ -163,9 +170,21 @@ function lateTexts({ best, late }: Lateness): string[] {
   });
 }
 
-function unfitText(id: string, { nodes }: NetworkState): string {
+/** The nodes for which writes wait, unless another row names them. */
+function stuckNodes({ best, late = [] }: Lateness): readonly string[] {
+  const named = [...standingOf(best).missing, ...late];
+  return best.waitsFor?.filter((id) => !named.some((node) => node.id === id)) ?? [];
+}
+
+const TROUBLE_TEXTS = {
+  stuck: "confirms no new entries. Look at its log and its disk",
+  gap: "may have lost entries, and gets them from the primary. Keep all other nodes running until then",
+  unfit: "cannot lead. Start it with the application of the service (--app)",
+} as const;
+
+function rowOf(trouble: keyof typeof TROUBLE_TEXTS, id: string, { nodes }: NetworkState): [string, string] {
   const address = nodes.find((node) => node.id === id)?.nodeAddress ?? "an unknown address";
-  return `${id} at ${address} cannot lead. Start it with the application of the service (--app)`;
+  return [trouble, `${id} at ${address} ${TROUBLE_TEXTS[trouble]}`];
 }
 
 const DISK_TEXTS = {

@@ -69,6 +69,7 @@ export function migrationWarnings({ upgrade }: Seen): readonly string[] {
 function withPast(verdict: Verdict, past: PastState | undefined): Verdict {
   if (past === undefined || verdict.state === "bad") return verdict;
   const troubles = [
+    ...(past.nodes.some(({ holds }) => holds?.gap) ? ["A node may have lost entries."] : []),
     ...(past.nodes.some(({ holds }) => holds?.damaged) ? ["A node has a damaged file."] : []),
     ...((firstHeld(past) ?? 1) > 1 ? ["No node is known to have the oldest entries."] : []),
   ];
@@ -145,6 +146,7 @@ function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past, lat
     ...(unableToLead(upgrade).includes(node.id)
       ? ["It cannot lead. Start it with the application of the service."]
       : []),
+    ...((own ?? holds)?.gap ? ["It may have lost entries. Keep all other nodes running until it has them again."] : []),
     ...(holds?.damaged ? ["One of its files is damaged. `sealane status` says what to do."] : []),
   ];
   const note = troubles.concat(condition.note ?? []).join(" ");

@@ -13,6 +13,8 @@ const Holding = openObject({
   firstOnDisk: integer(1),
   /** True if one of its files was found damaged or unreadable, until an operator ends that. */
   damaged: optional(boolean),
+  /** True while it may lack entries that it had confirmed, so that its votes count for less. */
+  gap: optional(boolean),
 });
 export type Holding = TypeOf<typeof Holding>;
 
@@ -44,6 +46,8 @@ const PastState = openObject({
       NODES_MAX,
     ),
   ),
+  /** The same as in the state of the primary. */
+  waitsFor: optional(list(NodeIdText, NODES_MAX)),
 });
 export type PastState = TypeOf<typeof PastState>;
 

@@ -1,6 +1,6 @@
 /** Says whether a service can commit and can lose a node, if late and unfit nodes count too. */
 import type { LateNode } from "./lag-watch.js";
-import { countsForMajorities, type Standing, standingOf } from "./standing.js";
+import { countsForMajorities, levelText, type Standing, standingOf, waitingText } from "./standing.js";
 import type { NodeState } from "./state.js";
 import { type UpgradeState, unableToLead } from "./upgrade.js";
 
@@ -35,10 +35,10 @@ function withLateNodes(state: NodeState, late: readonly LateNode[]): Soundness {
   const level = voters.filter(({ id }) => !weak.has(id)).length;
   if (level === voters.length) return { ...standing, isHealthy: true };
   const needed = Math.floor(voters.length / 2) + 1;
-  const count = `${level} of ${voters.length} nodes keep${level === 1 ? "s" : ""} up`;
+  const count = levelText(level, voters.length);
   // What a backup knows of late nodes may be some seconds old.
   if (level < needed && state.role === "primary") {
-    const reason = `writes wait for a late node: ${count}. Writes need ${needed}`;
+    const reason = waitingText(level, voters.length);
     return { ...standing, canCommit: false, isHealthy: false, reason };
   }
   const isHealthy = level > needed;

@@ -57,6 +57,18 @@ test("with a quorum but no primary, the nodes are choosing one", () => {
   expect(reason).toContain("choosing one");
 });
 
+test("without a primary, a node with a gap says why the choice may take long", () => {
+  expect(standingOf({ ...stateOf("candidate", null, 10), gap: true }).reason).toContain("may have lost entries");
+});
+
+test.each([
+  [[B, C], "writes wait for a late node: 1 of 3 nodes keeps up. Writes need 2"],
+  [["d".repeat(64)], "writes wait for nodes that are being added or removed"],
+])("nodes that answer but confirm nothing let no write commit", (waitsFor, reason) => {
+  for (const state of [stateOf("primary", A, 80, 80), stateOf("backup", B, 80)])
+    expect(standingOf({ ...state, waitsFor })).toMatchObject({ canCommit: false, reason });
+});
+
 test("a node that is not active yet does not know", () => {
   const { canCommit, reason } = standingOf({ ...stateOf("none", null), phase: "pending" });
   expect(canCommit).toBe(false);

@@ -30,24 +30,46 @@ export function countsForMajorities({ status, spare }: Pick<NetworkNode, "status
 export const SILENT_MS_MAX = 2_000;
 
 export function standingOf(state: NodeState): Standing {
-  const { phase, role, primary, nodes, disk = "ok" } = state;
+  const { phase, role, primary, nodes, disk = "ok", gap, waitsFor } = state;
   if (phase !== "active" && phase !== "spare" && phase !== "retiring") {
     return { canCommit: false, reason: `unknown, because this node is ${phase}`, missing: [] };
   }
   const missing = missingNodes(state);
-  const all = nodes.filter(countsForMajorities).length;
+  const voters = nodes.filter(countsForMajorities);
+  const all = voters.length;
   const connected = all - missing.filter(({ spare }) => !spare).length;
   if (2 * connected <= all) {
     const needed = Math.floor(all / 2) + 1;
     const reason = `no quorum: ${connected} of ${all} nodes connected. Writes need ${needed}`;
     return { canCommit: false, reason, missing };
   }
-  if (primary === null) return { canCommit: false, reason: "no primary yet: the nodes are choosing one", missing };
+  if (primary === null) return { canCommit: false, reason: noPrimaryText(gap === true, connected < all), missing };
   if (role === "primary" && disk !== "ok") {
     const reason = `the disk of the primary is ${disk === "low" ? "nearly full" : "full"}, and no other node has taken over`;
     return { canCommit: false, reason, missing };
   }
+  if (waitsFor !== undefined) {
+    const level = voters.filter(({ id }) => !waitsFor.includes(id)).length;
+    const reason = 2 * level > all ? "writes wait for nodes that are being added or removed" : waitingText(level, all);
+    return { canCommit: false, reason, missing };
+  }
   return { canCommit: true, reason: "can commit", missing };
+}
+
+/** @param level - How many of `all` voters keep up. They are no majority. */
+export function waitingText(level: number, all: number): string {
+  return `writes wait for a late node: ${levelText(level, all)}. Writes need ${Math.floor(all / 2) + 1}`;
+}
+
+export function levelText(level: number, all: number): string {
+  return `${level} of ${all} nodes keep${level === 1 ? "s" : ""} up`;
+}
+
+/** A bare majority elects no primary if one of its nodes has a gap. */
+function noPrimaryText(hasGap: boolean, isOneMissing: boolean): string {
+  const choosing = "no primary yet: the nodes are choosing one";
+  if (hasGap) return "no primary yet: this node may have lost entries, so the choice may need all nodes";
+  return isOneMissing ? `${choosing}. If that lasts, start the missing nodes` : choosing;
 }
 
 /**

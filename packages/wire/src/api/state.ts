@@ -14,7 +14,7 @@ import {
   ViewNumber,
 } from "./document.js";
 import { MEMBERS_MAX } from "./governance.js";
-import { NetworkNodes } from "./join.js";
+import { NetworkNodes, NODES_MAX } from "./join.js";
 import { boolean, integer, list, nullable, object, oneOf, optional, type TypeOf, text } from "./shape.js";
 
 /** One channel for each other node, and some for nodes that are gone. */
@@ -93,6 +93,16 @@ const NodeState = object({
   snapshots: SnapshotsState,
   /** Earlier versions do not send it. */
   disk: optional(DiskState),
+  /**
+   * True while this node may lack entries that it had confirmed, because its disk has lost them.
+   * Its votes count for less until a primary has sent them again.
+   */
+  gap: optional(boolean),
+  /**
+   * Set while no write can commit, because too few nodes confirm entries. It names those that do
+   * not. A backup has it from the primary.
+   */
+  waitsFor: optional(list(NodeIdText, NODES_MAX)),
   uptimeMs: Count,
 });
 export type NodeState = TypeOf<typeof NodeState>;

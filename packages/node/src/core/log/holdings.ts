@@ -34,6 +34,10 @@ export class Holdings {
   own: Held | undefined;
   /** What the primary says of late nodes, if it says it. */
   late: PastState["late"];
+  /** The nodes for which writes wait, as the primary says. */
+  waitsFor: PastState["waitsFor"];
+  /** Whether this node may have lost entries that it had confirmed. */
+  hasGap = false;
   /** Whether a check or a read has found a damaged file on this node's disk. */
   isDamaged = false;
   readonly #id: NodeId;
@@ -53,7 +57,7 @@ export class Holdings {
 
   /** What this node says about itself. */
   get report(): Holding | undefined {
-    return this.own && knownFields({ ...this.own, damaged: this.isDamaged });
+    return this.own && knownFields({ ...this.own, damaged: this.isDamaged, gap: this.hasGap });
   }
 
   /** On the primary. */
@@ -89,7 +93,9 @@ export class Holdings {
   }
 
   state(nowMs: number): PastState {
-    return { nodes: this.#trusted.map(({ id }) => this.#stateOf(id, nowMs)), ...(this.late && { late: this.late }) };
+    const { late, waitsFor } = this;
+    const nodes = this.#trusted.map(({ id }) => this.#stateOf(id, nowMs));
+    return { nodes, ...(late && { late }), ...(waitsFor && { waitsFor }) };
   }
 
   #stateOf(id: NodeId, nowMs: number): PastState["nodes"][number] {
@@ -108,6 +114,6 @@ export class Holdings {
   }
 }
 
-function knownFields({ first, firstOnDisk, damaged }: Holding): Holding {
-  return { first, firstOnDisk, ...(damaged && { damaged }) };
+function knownFields({ first, firstOnDisk, damaged, gap }: Holding): Holding {
+  return { first, firstOnDisk, ...(damaged && { damaged }), ...(gap && { gap }) };
 }

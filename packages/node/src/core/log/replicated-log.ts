@@ -124,6 +124,11 @@ export class ReplicatedLog {
     return this.#leads && !replica.atCapacity && !this.#changes.uncommitted.isFull && !replica.transferringTo;
   }
 
+  /** Whether this node may have lost entries that it had confirmed. */
+  get hasGap(): boolean {
+    return this.replica.hardState.gap !== undefined;
+  }
+
   get queue(): QueueState {
     return this.#changes.uncommitted.queue;
   }

@@ -7,12 +7,14 @@ import type { Holdings } from "../../log/holdings.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { Backfill, type FetchPastOutput } from "./backfill.js";
 import { LateNodes } from "./late-nodes.js";
+import { LogTroubles } from "./log-troubles.js";
 import { SkipAhead, type SkipAheadOutput } from "./skip-ahead.js";
 
 export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, known: Holdings): Feature {
   const { config, log, forwarder } = parts;
   const backfill = new Backfill(parts, known);
-  const late = new LateNodes(config.id, log, known);
+  const troubles = new LogTroubles(parts.outputs);
+  const late = new LateNodes(config.id, log, known, troubles);
   const skipAhead = new SkipAhead(parts, known);
   /** The view whose primary has this node's last report. */
   let reportedIn: number | undefined;
@@ -26,8 +28,9 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
     const { primary, view } = log.replica;
     const isIdle = known.own === undefined || primary === undefined || primary === config.id || log.standing.isRetired;
     if (isIdle || (isAsking && reportedIn === view)) return Number.POSITIVE_INFINITY;
-    // A node that lacks entries wants to know soon who has them.
-    const isSoon = isUrgent || reportedIn !== view || known.isDamaged !== hasReportedDamage;
+    // A node wants to know soon who has the entries that it lacks, and when writes commit again.
+    const isSoon =
+      isUrgent || reportedIn !== view || known.isDamaged !== hasReportedDamage || known.waitsFor !== undefined;
     return reportedMs + (isSoon ? config.timing.heartbeatMs : known.reportEveryMs);
   }
 
@@ -52,6 +55,12 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
     late.handleList(list);
   }
 
+  function followGap(): void {
+    isUrgent ||= known.hasGap !== log.hasGap;
+    known.hasGap = log.hasGap;
+    troubles.handleGap(log.hasGap);
+  }
+
   return {
     waiting: [
       backfill,
@@ -73,6 +82,7 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
       },
     },
     on: {
+      start: followGap,
       held({ first, firstOnDisk, archives, wants, skipsAhead }) {
         isUrgent ||= first !== known.own?.first || firstOnDisk !== known.own.firstOnDisk;
         known.own = { first, firstOnDisk, archives, wants, skipsAhead };
@@ -87,6 +97,7 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
         isUrgent = true;
       },
       flush(_, nowMs) {
+        followGap();
         if (nowMs >= dueMs()) report(nowMs);
         backfill.handleTurn(nowMs);
         late.handleTurn(nowMs);

@@ -56,7 +56,7 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
   const routes: Required<Feature>["routes"] = {
     "GET /node/state": {
       type: "local",
-      run: ({ headers }, nowMs) => (isEarlierClient(headers.accept) ? withVersion2(state(nowMs)) : state(nowMs)),
+      run: ({ headers }, nowMs) => forClient(state(nowMs), headers.accept),
     },
     "GET /node/network": { type: "local", run: (_, nowMs) => network(nowMs) },
     "POST /node/join": joinerEndpoint(parts, joiners),
@@ -121,6 +121,8 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
       snapshots: log.snapshots.health,
       // Clients of 0.1.0 refuse a field that they do not know.
       ...(machine.disk !== "ok" && { disk: machine.disk }),
+      ...(log.hasGap && { gap: true }),
+      ...(holdings.waitsFor && { waitsFor: holdings.waitsFor }),
       uptimeMs: nowMs - startedMs,
     };
   }
@@ -175,14 +177,13 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
 }
 
 /**
- * Clients before 0.5.0 send no `accept` in a session, and this one over HTTP. A parameter cannot
- * tell later clients from them, because earlier nodes would refuse it.
+ * Leaves out what a client of an earlier release would refuse. Its header `accept` shows the
+ * release. A parameter could not do that, because earlier nodes would refuse it.
  */
-function isEarlierClient(accept: string | undefined): boolean {
-  return accept === undefined || accept === "application/json";
-}
-
-/** Those clients refuse a state in which a channel has a later version. */
-function withVersion2(state: NodeState): NodeState {
-  return { ...state, channels: state.channels.map((each) => (each.version === 3 ? { ...each, version: 2 } : each)) };
+function forClient(state: NodeState, accept: string | undefined): NodeState {
+  const { gap: _gap, waitsFor: _waitsFor, ...known } = state;
+  if (accept === "application/json; channel=3") return known; // 0.5.0
+  // Clients before 0.5.0 send no `accept` in a session, and the plain type over HTTP.
+  if (accept !== undefined && accept !== "application/json") return state;
+  return { ...known, channels: state.channels.map((each) => (each.version === 3 ? { ...each, version: 2 } : each)) };
 }
