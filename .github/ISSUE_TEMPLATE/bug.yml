@@ -10,7 +10,7 @@ body:
     id: happened
     attributes:
       label: What happened
-      description: The commands or the code, and what they printed. Never paste a private key or the content of `node.private.json`.
+      description: The commands or the code, and what they printed. Never paste a private key or the content of `node.private.json` or of its copy.
     validations:
       required: true
   - type: textarea

@@ -85,7 +85,7 @@ spec:
                 fi
               done
               certificate=/service/service.pem
-              if [ -e /data/node/node.json ]; then
+              if [ -e /data/node/node.json ] || [ -e /data/node/node.copy.json ]; then
                 certificate=/data/node/service.pem
                 through=${through:-sealane-0}
               elif [ ! -e "$certificate" ]; then

@@ -13,6 +13,7 @@ import { startCluster } from "@sealane/node/testing";
 import { prepareRestore } from "@sealane/operate";
 import { parseTxId } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
+import { changeFields, removeWithCopy } from "../../../packages/node/test/kept-files.js";
 import { run } from "../src/cli.js";
 import { contentsOf, digestsOf } from "./directories/contents.js";
 import { command, FakeIo } from "./fake-io.js";
@@ -27,8 +28,7 @@ async function json(...args: string[]) {
 
 /** Makes the directory look as if its node was killed before it could note later commits. */
 async function forgetCommits(dataDir: string, commitSeqno: number): Promise<void> {
-  const state = join(dataDir, "state.json");
-  await writeFile(state, JSON.stringify({ ...JSON.parse(await readFile(state, "utf8")), commitSeqno }));
+  changeFields(join(dataDir, "state.json"), { commitSeqno, durable: undefined });
   // The entries look too old to wait for.
   for (const name of await readdir(join(dataDir, "ledger"))) await utimes(join(dataDir, "ledger", name), 0, 0);
 }
@@ -145,7 +145,7 @@ test("a backup fails if confirmed writes may be missing, and still copies what i
     err: expect.stringContaining(`the node has lost the entries ${noted + 1} to ${end}`),
   });
 
-  for (const node of [data, at("node1")]) await rm(join(node, "state.json"));
+  for (const node of [data, at("node1")]) removeWithCopy(join(node, "state.json"));
   const nothing = await json("backup", at("none"), "--data-dir", at("node1"));
   expect(nothing).toMatchObject({ code: 1, err: expect.stringContaining("nothing was backed up") });
   expect(await backUp("whole")).toMatchObject({ code: 1, ok: false, lacksState: true });
@@ -293,7 +293,7 @@ test("no command takes a backup for good that has been damaged since", async () 
   await writeFile(end, (await readFile(end)).fill(7, 100, 104));
   await fails("the ledger is damaged", "recover", "--dry-run", "--data-dir", at("copy"));
   await rm(end);
-  await fails("has noted the commit of entry", "recover", "--dry-run", "--data-dir", at("copy"));
+  await fails("has lost the entries", "recover", "--dry-run", "--data-dir", at("copy"));
 
   await damaged(async () => {});
   await writeFile(at("wrong"), JSON.stringify([{ from_seqno: 1, key: "07".repeat(32) }]));

@@ -6,6 +6,7 @@ import { fieldsOf } from "@sealane/wire";
 import { standingOf } from "@sealane/wire/api";
 import { describe, expect, it } from "vitest";
 import { type NodeError, type RunningNode, startNode } from "../src/index.js";
+import { withCopy } from "./kept-files.js";
 import {
   call,
   copyOf,
@@ -95,9 +96,10 @@ it("secrets are only in private files, which only their owner can read", async (
   const dir = stoppedNode();
   const path = join(dir, "node.private.json");
   expect((await stat(path)).mode & 0o777).toBe(0o600);
+  expect((await stat(join(dir, "node.copy.private.json"))).mode & 0o777).toBe(0o600);
   expect((await stat(join(dir, "member0.private.pem"))).mode & 0o777).toBe(0o600);
   const { ledgerSecrets } = JSON.parse(await readFile(path, "utf8")) as { ledgerSecrets: { key: string }[] };
-  for (const name of ["node.json", "service.pem", "state.json"]) {
+  for (const name of ["node.json", "node.copy.json", "service.pem", "state.json", "state.copy.json"]) {
     const text = await readFile(join(dir, name), "utf8");
     expect(text).not.toContain("PRIVATE");
     expect(text).not.toContain(ledgerSecrets[0]?.key);
@@ -224,7 +226,7 @@ describe("a node does not start", () => {
 
   it("with a damaged private file, and does not quote it", async () => {
     const dir = await copyOf(stoppedNode());
-    await writeFile(join(dir, "node.private.json"), '{"nodeKey":"SECRET"');
+    for (const path of withCopy(join(dir, "node.private.json"))) await writeFile(path, '{"nodeKey":"SECRET"');
     const error = await startNode(resumeIn(dir)).catch((cause: unknown) => cause);
     expect(error).toEqual(refused("data-dir-damaged"));
     expect(String(error) + String((error as NodeError).cause)).not.toContain("SECRET");
@@ -238,7 +240,7 @@ describe("a node does not start", () => {
     await writeFile(path, bytes);
     const error = await startNode(resumeIn(dir)).catch((cause: unknown) => cause);
     expect(error).toEqual(refused("fault"));
-    expect(String(error)).toContain("seqno 1");
+    expect(String(error)).toContain("ledger_1 is damaged or missing after entry 0");
   });
 
   it("in a directory that needs a later release, and says which one", async () => {

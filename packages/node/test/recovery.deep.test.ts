@@ -2,7 +2,7 @@
  * What happens around the recovery of a service: interruptions, lost nodes that return, and
  * joiners.
  */
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
@@ -12,6 +12,7 @@ import { describe, expect, it, vi } from "vitest";
 import { DataDir } from "../src/host/directory/data-dir.js";
 import { KeyFiles } from "../src/host/directory/key-files.js";
 import { startNode } from "../src/index.js";
+import { changeFields } from "./kept-files.js";
 import {
   call,
   callBytes,
@@ -97,8 +98,7 @@ describe("a recovered service", () => {
     const dir = await copyOf(original);
     const once = await WatchedNode.start({ ...recover, dataDir: dir });
     await once.node.stop();
-    const file = JSON.parse(await readFile(join(dir, "node.json"), "utf8"));
-    await writeFile(join(dir, "node.json"), JSON.stringify({ ...file, recovering: true }));
+    changeFields(join(dir, "node.json"), { recovering: true });
     await expect(startNode({ service: { type: "resume" }, dataDir: dir })).rejects.toEqual(
       refused("recovery-unfinished"),
     );
@@ -120,8 +120,7 @@ describe("a recovered service", () => {
   it("elects primaries although a thief had driven the old nodes to the last view number", async () => {
     const dir = await copyOf(survivor().dir);
     for (const value of ["once", "again"]) {
-      const state = JSON.parse(await readFile(join(dir, "state.json"), "utf8"));
-      await writeFile(join(dir, "state.json"), JSON.stringify({ ...state, view: VIEW_MAX, votedFor: null }));
+      changeFields(join(dir, "state.json"), { view: VIEW_MAX, votedFor: null });
       const recovered = await WatchedNode.start({ ...recover, dataDir: dir });
       expect(await get(recovered, "kept")).toBe("kept");
       const added = await joined(recovered);

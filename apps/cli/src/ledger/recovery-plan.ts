@@ -5,12 +5,15 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError, type LedgerSource, verifyLedger } from "@sealane/ledger";
 import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
-import { holding } from "@sealane/ledger/internal";
+import { describeHole, holding, scanFiles } from "@sealane/ledger/internal";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
-import { knownCommit, nodeFiles, notedByNode } from "@sealane/operate/internal";
+import { storedState } from "@sealane/node/files/internal";
+import { knownCommit, nodeFiles } from "@sealane/operate/internal";
 import { formatTxId, type TxId } from "@sealane/wire";
 import { checkApp } from "../app.js";
 import { CliError } from "../cli-error.js";
+
+const GAP = "lost: perhaps confirmed writes, because the node has cut a damaged end, and has not caught up since";
 
 export interface RecoveryPlan {
   readonly kept: string;
@@ -37,6 +40,7 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
         ...(damage === undefined ? [] : [`lost: what cannot be read after that (${damage})`]),
         // The host of an attested node could write anything into that note.
         ...(isAttested ? [] : await knownLoss(dataDir, last)),
+        ...(!isAttested && (await storedState(dataDir))?.gap ? [GAP] : []),
       ],
     };
   } catch (cause) {
@@ -64,23 +68,31 @@ async function reasonOf({ code, message }: LedgerError, files: LedgerSource): Pr
 
 /**
  * Checks what the node would check before it recovers. It verifies the ledger without secrets.
- * @throws {CliError} if the ledger is damaged, or has lost committed entries.
+ * @throws {CliError} if the ledger is damaged, or has lost entries (docs/spec/ledger.md §1.8).
  * @throws NodeError `other-app`.
  */
 export async function checkRecoverable(dataDir: string, isAttested: boolean, app: string | undefined): Promise<void> {
   // The host of an attested node could put anything in the place of `state.json`.
-  const commitSeqno = isAttested ? 0 : await notedByNode(dataDir).catch(() => 0);
+  const state = isAttested ? undefined : await storedState(dataDir);
+  const noted = Math.max(state?.commitSeqno ?? 0, state?.durable?.seqno ?? 0, state?.gap?.had.seqno ?? 0);
+  const files = ledgerDirectory(join(dataDir, "ledger"), isAttested ? confinedDisk(dataDir) : nodeDisk);
+  const { end } = await scanFiles(await files.files());
   const result = await holding(filesOf(dataDir, isAttested), async (held) => {
     const { ledger, snapshots } = await restoreSource(held);
     return verifyLedger(ledger, { suite: nativeSuite, snapshots });
   });
-  const advice = "The recovery may refuse it. Use another node, or restore a backup";
-  if (!result.ok) throw new CliError(`the ledger is damaged: ${result.at.file}: ${result.message}. ${advice}`);
-  if (commitSeqno > (result.lastSigned?.seqno ?? 0))
-    throw new CliError(
-      `the node has noted the commit of entry ${commitSeqno}, but its ledger ends before, or is damaged. ${advice}`,
-    );
+  const refusal = (what: string, to: string): CliError => {
+    const accept = `To accept the loss, give this directory to \`sealane restore\` with a new --data-dir and ${to}`;
+    return new CliError(`${what}. Use another node, or restore a backup. ${accept}`);
+  };
+  if (!result.ok) {
+    const { file, seqno } = result.at;
+    throw refusal(`the ledger is damaged: ${file}: ${result.message}`, `a --to before entry ${seqno}`);
+  }
   const last = result.lastSigned?.seqno ?? 0;
+  const to = result.lastSigned === undefined ? "--to" : `--to ${formatTxId(result.lastSigned)}`;
+  if (end.type === "hole") throw refusal(`the ledger is damaged: ${describeHole(end)}`, to);
+  if (noted > last) throw refusal(`the ledger has lost the entries ${last + 1} to ${noted}, which its node had`, to);
   await checkApp(app, { files: filesOf(dataDir, isAttested), last, keys: isAttested ? undefined : dataDir });
 }
 

@@ -42,6 +42,8 @@ const damages = fc.record({
   path: fc.constantFrom(...FILES, "node0/state.json", ...FOLDERS, ...FOLDERS),
   /** In a folder: its first file, its last one, or the folder itself. */
   part: fc.constantFrom(0, -1, undefined),
+  /** Whether the same happens to the copy of a node's file. */
+  hitsCopy: fc.boolean(),
 });
 type Damage = typeof damages extends fc.Arbitrary<infer T> ? T : never;
 
@@ -145,7 +147,11 @@ async function check(
   await cp(world.path("node"), at("node0"), { recursive: true });
   await cp(world.path("stale-backup"), at("backup"), { recursive: true });
   await symlink(at("node0/ledger"), at("link"));
-  for (const damage of chosen) await apply(world, at, damage);
+  for (const damage of chosen) {
+    await apply(world, at, damage);
+    const hasCopy = damage.hitsCopy && /^node0.*json$/.test(damage.path);
+    if (hasCopy) await apply(world, at, { ...damage, path: damage.path.replace(".", ".copy.") });
+  }
 
   const before = await contentsOf(root);
   const { code, out = [], err } = await writer.run({ world, at, target: at(target) });
@@ -174,7 +180,7 @@ async function check(
       `entries of ${owner}`,
     ).toEqual([]);
     const keys = new Set(keysOf(after, isOwn));
-    const gone = keysOf(before, isOwn).filter((key) => !keys.has(key));
+    const gone = [...new Set(keysOf(before, isOwn))].filter((key) => !keys.has(key));
     // A recovery gives up the key of the former service.
     expect(gone.length, `keys of ${owner}`).toBeLessThanOrEqual(name === "recover" ? 1 : 0);
   }

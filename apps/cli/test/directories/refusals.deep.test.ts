@@ -1,8 +1,9 @@
 /** Commands refuse directories in which they would lose something, and their way out works. */
 import { cp, link, mkdir, readdir, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { startCluster } from "@sealane/node/testing";
 import { describe, expect, test } from "vitest";
+import { changeFields, removeWithCopy, withCopy } from "../../../../packages/node/test/kept-files.js";
 import { command, type Ended } from "../fake-io.js";
 import { contentsOf, digestsOf, keysOf } from "./contents.js";
 import { MEMBER_KEY, type Original, QUICK, read, recoverSecrets, start, World, write } from "./world.js";
@@ -28,7 +29,7 @@ async function expectSuccess(running: Promise<Ended>): Promise<void> {
 }
 
 async function replace(dir: string, from: Original, ...names: string[]): Promise<void> {
-  for (const name of names) {
+  for (const name of names.flatMap((each) => withCopy(join(dir, each))).map((path) => basename(path))) {
     await rm(join(dir, name), { recursive: true });
     await cp(world.path(from, name), join(dir, name), { recursive: true });
   }
@@ -42,7 +43,7 @@ const restore = (from: string, dir: string, ...more: string[]): Promise<Ended> =
 describe("a node", () => {
   test("does not start without its private file, and members can restore it from its ledger", async () => {
     const at = await copies("node");
-    await rm(at("node", "node.private.json"));
+    removeWithCopy(at("node", "node.private.json"));
     const missing = /node\.private\.json is missing/;
     await expectRefusal(at(), missing, () => startIn(at("node")));
     await expectRefusal(at(), missing, () => start(["join", "--data-dir", at("node"), ...world.service]));
@@ -62,9 +63,31 @@ describe("a node", () => {
     expect(await read(at("node"), "filler")).toBeTypeOf("number");
   });
 
+  test.each([
+    ["a flipped bit", (bytes: Buffer) => bytes.with(-300, bytes.at(-300) ^ 1)],
+    ["zeros", (bytes: Buffer) => bytes.fill(0, bytes.length - 300)],
+    ["a lost end", (bytes: Buffer) => bytes.subarray(0, -300)],
+  ])("neither starts nor recovers with %s in its open chunk, and the way out works", async (_, harm) => {
+    const at = await copies("stale");
+    await write(at("stale"), ["one", "two"]);
+    const chunk = at(
+      "stale",
+      "ledger",
+      (await readdir(at("stale", "ledger"))).find((name) => /_\d+$/.test(name)),
+    );
+    await writeFile(chunk, harm(await readFile(chunk)));
+    const named = /has lost (the entries \d+ to|entry) \d+: ledger_\d+ /;
+    await expectRefusal(at(), named, () => startIn(at("stale")));
+    await expectRefusal(at(), named, () => recoverIn(at("stale")));
+    await expectRefusal(at(), /--to/, () => command(["recover", "--dry-run", "--data-dir", at("stale")]));
+    const [, to] = /--to (\d+\.\d+)/.exec((await recoverIn(at("stale"))).err);
+    await expectSuccess(restore(at("stale"), at("restored"), "--to", to));
+    expect(await read(at("restored"), "one")).toBe("one");
+  });
+
   test("does not start without its votes, but recovers", async () => {
     const at = await copies("node");
-    await rm(at("node", "state.json"));
+    removeWithCopy(at("node", "state.json"));
     await expectRefusal(at(), /state\.json of this node is missing/, () => startIn(at("node")));
     await expectSuccess(recoverIn(at("node")));
     expect(await read(at("node"), "last")).toBe("last");
@@ -73,20 +96,19 @@ describe("a node", () => {
   test("does not take entries for torn because it has the keys of another service", async () => {
     const at = await copies("stale");
     await replace(at("stale"), "other", "node.json", "node.private.json");
-    await rm(at("stale", "state.json"));
+    removeWithCopy(at("stale", "state.json"));
     await expectRefusal(at(), /do not open the ledger/, () => recoverIn(at("stale")));
   });
 
   test("keeps a copy of a chunk before it cuts off entries that do not decrypt", async () => {
     const at = await copies("stale");
-    const state = JSON.parse(await readFile(at("stale", "state.json"), "utf8"));
-    await writeFile(at("stale", "state.json"), JSON.stringify({ ...state, commitSeqno: 2 }));
+    changeFields(at("stale", "state.json"), { commitSeqno: 2, durable: undefined });
     const chunk = await readFile(at("stale", "ledger", "ledger_1"));
     chunk[chunk.length - 1] ^= 1;
     await writeFile(at("stale", "ledger", "ledger_1"), chunk);
     const inTheWay = at("stale", "ledger", "ledger_1.draft.ignored");
     await mkdir(inTheWay);
-    await expectRefusal(at(), /ledger_1\.\d+\.ignored/, () => startIn(at("stale")));
+    await expectRefusal(at(), /ledger_1\.draft\.ignored.* Check the disk/, () => startIn(at("stale")));
     await rm(inTheWay, { recursive: true });
     for (const _ of ["repairs", "has nothing to repair"]) await expectSuccess(startIn(at("stale")));
     const kept = (await readdir(at("stale", "ledger"))).filter((name) => name.endsWith(".ignored"));
@@ -123,7 +145,8 @@ describe("a node", () => {
 
   test("does not found a new service when its ledger and state are away", async () => {
     const at = await copies("stale");
-    for (const name of ["ledger", "state.json"]) await rm(at("stale", name), { recursive: true });
+    await rm(at("stale", "ledger"), { recursive: true });
+    removeWithCopy(at("stale", "state.json"));
     await expectRefusal(at(), /its ledger is missing/, () => startIn(at("stale")));
   });
 
@@ -160,7 +183,7 @@ describe("after a kill", () => {
     const chunk = await readFile(at("node", "ledger", "ledger_1"));
     const endOf = (offset: number): number => offset + 8 + chunk.readUIntLE(offset + 2, 6);
     await writeFile(at("node", "ledger", "ledger_1"), chunk.subarray(0, endOf(endOf(8))));
-    await rm(at("node", "state.json"));
+    removeWithCopy(at("node", "state.json"));
     await write(at("node"), ["first"]);
   });
 
@@ -175,8 +198,7 @@ describe("after a kill", () => {
     // This restore was killed after it wrote its keys, and before its first new entry.
     await replace(at("restored"), "stale", "ledger");
     await writeFile(at("restored", "ledger", "ledger_999"), "");
-    const file = JSON.parse(await readFile(at("restored", "node.json"), "utf8"));
-    await writeFile(at("restored", "node.json"), JSON.stringify({ ...file, recovering: true }));
+    changeFields(at("restored", "node.json"), { recovering: true });
     await expectRefusal(at(), /restore that again/, () => startIn(at("restored")));
     await expectSuccess(restore(at("backup"), at("restored")));
     expect(await read(at("restored"), "last")).toBe("last");

@@ -57,8 +57,9 @@ export interface OpenLedgerOptions {
    *
    * `isIntact` must decrypt, and must have no memory. It judges the whole tail from `neededFrom`
    * on, and also signatures after the damage. The suite computes the hashes that signatures list.
+   * With `checksAll`, it also judges the tail before `neededFrom`.
    */
-  readonly takesHole?: { readonly suite: CryptoSuite } | undefined;
+  readonly takesHole?: { readonly suite: CryptoSuite; readonly checksAll?: boolean } | undefined;
   /** How many bytes may wait to be written. Default 64 MiB. */
   readonly queueBytesMax?: number;
   /** How many bytes of recent entries stay in memory for readers. Default 4 MiB. */
@@ -222,11 +223,17 @@ async function findChunks(
   const tail: ChunkFile[] = [];
   for (const name of names.slice(tailStart))
     tail.push({ ...name, file: await ledgerFile(disk, `${directory}/${name.name}`, name.name) });
-  const scan = (checkedFrom: number): Promise<ScannedTail> =>
-    scanTail(tail, older.at(-1)?.last ?? snapshot ?? 0, { durable, isIntact, checkedFrom, suite: takesHole?.suite });
-  const scanned = await scan(takesHole === undefined ? durable + 1 : neededFrom);
+  const scan = (from: number): Promise<ScannedTail> =>
+    scanTail(tail, older.at(-1)?.last ?? snapshot ?? 0, {
+      durable,
+      isIntact,
+      checkedFrom: from,
+      suite: takesHole?.suite,
+    });
+  const checkedFrom = takesHole?.checksAll ? 0 : neededFrom;
+  const scanned = await scan(takesHole === undefined ? durable + 1 : checkedFrom);
   // The damage may begin earlier than it shows, in the length of an entry that nobody has checked.
-  const isRepeated = takesHole !== undefined && neededFrom > 0 && scanned.end.type !== "whole";
+  const isRepeated = takesHole !== undefined && checkedFrom > 0 && scanned.end.type !== "whole";
   return { older, tail, scanned: isRepeated ? await scan(0) : scanned };
 }
 

@@ -177,8 +177,9 @@ async function heldIn(dataDir: DataDir, isRestore: boolean): Promise<HeldNode | 
   return held;
 }
 
-function resumeAlone(site: Site, { keyring }: HeldNode): Promise<Beginning> {
-  if (keyring === undefined) throw hasPeers(site.dataDir);
+async function resumeAlone(site: Site, { keyring }: HeldNode): Promise<Beginning> {
+  // A ledger that has lost its end may not show the other nodes.
+  if (keyring === undefined || (await site.dataDir.readHardState()).hasPeers) throw hasPeers(site.dataDir);
   return resume(site, keyring);
 }
 

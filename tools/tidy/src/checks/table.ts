@@ -357,6 +357,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/monitor",
         "@sealane/node/defaults",
         "@sealane/node/embedded",
+        "@sealane/node/files",
         "@sealane/node/testing",
         "@sealane/operate",
         "@sealane/operate/store",

@@ -44,7 +44,7 @@ export type ReplayKeys = Omit<LogKeys, "ledgerSecrets"> & { readonly ledgerSecre
  */
 export class Replay {
   readonly state: LogState;
-  readonly hardState: HardState;
+  #hardState: HardState;
   /** What consensus has to know of the entries. */
   readonly #log: LogReplay;
   /** Holds all secrets, also those from entries that are not read back yet. */
@@ -71,10 +71,19 @@ export class Replay {
     this.state = new LogState({ ...keys, ledgerSecrets: given }, snapshot);
     this.#kept = new KnownSecrets(keys.suite, keys.ledgerSecrets, { id: keys.id, key: keys.encryption });
     this.#keptSeqnos = keys.ledgerSecrets.map(({ from }) => from);
-    this.hardState = hardState;
+    this.#hardState = hardState;
     this.startedAt = snapshot?.base.seqno;
     this.snapshotSeqno = this.startedAt;
     this.#log = new LogReplay(keys.id, snapshot && consensusBase(snapshot, keys.id));
+  }
+
+  get hardState(): HardState {
+    return this.#hardState;
+  }
+
+  /** @internal Continues with a state that knows what the ledger has lost. */
+  handleLoss(hardState: HardState): void {
+    this.#hardState = hardState;
   }
 
   /** What a replica has to know to continue. Use this after the last entry. */

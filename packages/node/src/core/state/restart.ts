@@ -6,9 +6,12 @@
 import { Store } from "@sealane/kv";
 import type { Checkpoint, IndexWork } from "@sealane/kv/internal";
 import { decodeEntry, LedgerError, LedgerSecrets } from "@sealane/ledger";
-import { equalBytes, type NodeId, type Seqno, seqno, view } from "@sealane/wire";
+import { type LedgerEnd, mayLackEntries } from "@sealane/ledger/internal";
+import { equalBytes, type NodeId, seqno, view } from "@sealane/wire";
 import { FaultError, unlessThrown } from "../../base/errors.js";
 import { decodeCarried } from "./carried.js";
+import { THIS_RELEASE } from "./formats.js";
+import { lossError, lossIn, withGap } from "./loss.js";
 import { type HardState, Replay, type ReplayKeys } from "./replay.js";
 import type { StartSnapshot } from "./snapshot-state.js";
 
@@ -35,6 +38,15 @@ export interface StoredNode<Snapshot extends StoredSnapshot> {
   readonly lastSeqno: number;
   /** Oldest first. */
   readonly snapshots: readonly Snapshot[];
+  /** @internal What the scan says of the ledger's end. */
+  readonly end?: LedgerEnd;
+  /**
+   * @internal The host stores the hard state of the replay before it cuts the ledger. Only then can
+   * the node continue with a gap.
+   */
+  readonly keepsGap?: boolean;
+  /** @internal Whether the node came to its service by a join. */
+  readonly hasJoined?: boolean;
 }
 
 /**
@@ -125,27 +137,22 @@ export class Restart<Snapshot extends StoredSnapshot> {
 
   /**
    * @returns the replay, which takes the entries after its last one.
-   * @throws FaultError `ledger-damaged` if entries are missing, `release-too-old`.
+   * @throws FaultError `ledger-damaged` if the first entries are missing, `release-too-old`.
    */
   begin(): Replay {
     this.#replay ??= new Replay(this.#keys, this.#hardState);
     const start = this.#replay.state.ledger.lastSeqno;
     const { firstSeqno } = this.#stored;
-    const { commitSeqno } = this.#hardState;
-    const reasons = this.#skipped.join("");
-    if (this.#isEmpty && start < commitSeqno) {
-      const what = `The ledger of this node is empty, but it had entries up to ${commitSeqno}, and no snapshot has them.`;
-      throw damaged(`${what}${reasons} Restore its files, or start a new node.`);
-    }
     if (!this.#isEmpty && start + 1 < firstSeqno) {
       const what = `The ledger of this node begins at entry ${firstSeqno}, and no snapshot replaces the earlier ones.`;
-      throw damaged(`${what}${reasons} Bring back the archived files.`);
+      throw damaged(`${what}${this.#skipped.join("")} Bring back the archived files.`);
     }
     return this.#replay;
   }
 
   /**
-   * Judges the files together, after the last entry was replayed.
+   * Judges the files together, after the last entry was replayed. If they have lost entries, the
+   * replay has another hard state afterwards.
    * @returns the snapshots that are ahead of the ledger. The host sets them aside, because nothing
    * proves that the ledger will grow into them.
    * @throws FaultError `ledger-damaged`.
@@ -159,13 +166,23 @@ export class Restart<Snapshot extends StoredSnapshot> {
       this.#checkNeverVoted(voters, replay.startedAt === undefined && signatures.length <= 1);
     }
     const ahead = this.#stored.snapshots.filter(({ seqno: at }) => at > lastSeqno);
-    const newest = ahead.at(-1);
+    const { hardState, end, keepsGap = false, hasJoined = false } = this.#stored;
+    const { id, release = THIS_RELEASE } = this.#keys;
+    const isRecovery = this.#purpose === "recover";
     // Other nodes can commit what this node has not stored yet. Then a crash leaves its snapshot
     // ahead of its ledger, and the others send the entries again.
-    const isNeeded = (nodes: readonly NodeId[]): boolean =>
-      nodes.length <= UNANIMOUS_NODES_MAX && nodes.includes(this.#keys.id);
-    const hasLostEntries = this.#purpose === "recover" || (voters.length > 0 && voters.every(isNeeded));
-    if (newest !== undefined && hasLostEntries) throw olderThanSnapshot(lastSeqno, newest);
+    const isNeeded = (nodes: readonly NodeId[]): boolean => nodes.length <= UNANIMOUS_NODES_MAX && nodes.includes(id);
+    const hadSnapshot = isRecovery || (voters.length > 0 && voters.every(isNeeded));
+    const loss = lossIn(replay, end, hadSnapshot ? ahead.at(-1) : undefined, isRecovery);
+    // The record of an earlier release does not say that, so what is left of the ledger must.
+    const hasPeers =
+      hardState?.hasPeers ?? (voters.length === 0 ? hasJoined : voters.flat().some((each) => each !== id));
+    if (keepsGap && hasPeers && hardState !== undefined && !isRecovery) {
+      if (loss !== undefined || (end !== undefined && mayLackEntries(end)))
+        replay.handleLoss(withGap(replay, loss, release.name));
+    } else if (loss !== undefined) {
+      throw lossError(replay, { ...loss, why: `${loss.why}.${this.#skipped.join("")}` }, this.#purpose);
+    }
     return ahead;
   }
 
@@ -183,12 +200,6 @@ export class Restart<Snapshot extends StoredSnapshot> {
       "The file state.json of this node is missing, so the node does not know for whom it has voted. Put the file back, or let a new node join in its place. If the service has no other nodes, recover it from this one.",
     );
   }
-}
-
-function olderThanSnapshot(lastSeqno: Seqno, { name }: StoredSnapshot): FaultError {
-  return damaged(
-    `The ledger of this node ends with entry ${lastSeqno}, but ${name} is newer, so committed entries are missing. Put the newer ledger files back. If they are lost, move the files of the ledger elsewhere, and recover the service from the snapshot.`,
-  );
 }
 
 function damaged(message: string): FaultError {

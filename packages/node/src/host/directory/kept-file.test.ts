@@ -75,6 +75,16 @@ it.each(NAMES.flatMap((name) => ["zeroed", "deleted", "unreadable"].map((how) =>
   },
 );
 
+it("sets another valid original aside, and does not destroy it", async () => {
+  const { at, kept } = await folder();
+  await kept().write(VALUE, true);
+  await writeFile(at(NAMES[0]), '{"key":"other"}');
+  const file = kept();
+  expect(await file.read()).toEqual(VALUE);
+  await file.repair(true);
+  expect(await readFile(at(`${NAMES[0]}.1.ignored`), "utf8")).toBe('{"key":"other"}');
+});
+
 it("names both files if each has a flipped bit, and quotes neither", async () => {
   const { at, kept } = await folder();
   await kept().write(VALUE, true);

@@ -128,19 +128,15 @@ export class KeptFile<T extends object> {
     const checked = jsonText({ ...value, sha256: checksumOf(value) });
     const texts = { [original]: numberOf?.(value) === undefined ? jsonText(value) : checked };
     const hasCopy = this.#usesCopy && (await this.#files.has(copy));
+    const truth = this.#truthOf(before);
+    const bad = truth === undefined || !(hasCopy || hadCopy) ? [] : before.filter((found) => isBad(found, truth));
+    // A file that can still be read may be that of another node, with the only copy of its keys.
+    for (const { name, value } of bad) if (value !== undefined) await this.#files.setAside(name);
     // An earlier release would leave the copy stale. So the original must first lock that out.
     if (addsCopy && !hasCopy) await this.#files.update(texts, mode);
     await this.#files.update(addsCopy || hasCopy ? { [copy]: checked, ...texts } : texts, mode);
     this.#value = value;
-    if (hasCopy || hadCopy) this.#report(before);
-  }
-
-  /** Names a file that was bad before a write. A crash may leave one that is only older. */
-  #report(before: readonly Found<T>[]): void {
-    const truth = this.#truthOf(before);
-    for (const found of truth === undefined ? [] : before) {
-      if (found.hasChecksum || jsonText(found.value) === jsonText(truth?.value)) continue;
-      if (found.failure !== undefined && !isUnreadable(found)) continue;
+    for (const found of bad) {
       const what = `${TRUST_FILE} ${found.name}`;
       const why = `it was ${exists(found) ? "damaged" : "missing"}. The node has written it again from ${truth?.name}`;
       this.#problems.failed(what, new Error(`${why}. Check the disk`));
@@ -196,6 +192,12 @@ function checksumOf(value: unknown): string {
 
 function exists({ text, failure }: Found<unknown>): boolean {
   return text !== undefined || failure !== undefined;
+}
+
+/** A crash may leave a file that is only older, and a lack of descriptors says nothing. */
+function isBad(found: Found<unknown>, truth: Found<unknown>): boolean {
+  if (found.failure !== undefined) return isUnreadable(found);
+  return !found.hasChecksum && jsonText(found.value) !== jsonText(truth.value);
 }
 
 function isUnreadable({ failure }: Found<unknown>): boolean {

@@ -1,9 +1,9 @@
 /** An embedded ledger has no log. So a program without an observer hears of its files here. */
 import { safeText } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
-import { READ_END } from "./find-ledger.js";
 import { TRUST_FILE } from "./kept-file.js";
 import { PAGES_FILE } from "./page-storage.js";
+import { READ_END } from "./read-back.js";
 import { VERIFY_OLDER } from "./scrub.js";
 
 /** @returns an observer that emits warnings of the process. */

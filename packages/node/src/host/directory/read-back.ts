@@ -4,13 +4,21 @@
  */
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
-import { LedgerError, type LedgerFile } from "@sealane/ledger";
-import { type FoundLedger, SnapshotDirectory } from "@sealane/ledger/files";
+import { decodeEntry, LedgerError, type LedgerFile } from "@sealane/ledger";
+import {
+  type FoundLedger,
+  inspectLedger,
+  ledgerDirectory,
+  SnapshotDirectory,
+  snapshotDirectory,
+} from "@sealane/ledger/files";
+import { mayLackEntries } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorMessage, hex, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
-import { FaultError } from "../../base/errors.js";
+import { FaultError, unlessThrown } from "../../base/errors.js";
 import { decodeCarried } from "../../core/state/carried.js";
+import { lossText } from "../../core/state/loss.js";
 import { type HardState, Replay, type ReplayKeys } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
@@ -21,12 +29,14 @@ import { RELEASE } from "../shared/release.js";
 import { finishSettingAside } from "./aside-chunks.js";
 import { CheckpointKeeper } from "./checkpoint-keeper.js";
 import type { DataDir } from "./data-dir.js";
-import { findLedger } from "./find-ledger.js";
 import type { NodePages } from "./page-storage.js";
 import { PieceDigests } from "./piece-digests.js";
+import { diskWith } from "./room.js";
 import type { Unread } from "./scrub.js";
 import type { KnownSnapshot } from "./snapshot-store.js";
 
+/** It completes the sentence "This node cannot …". */
+export const READ_END = "read its last entries";
 /** A service has far fewer elections in its life, and can have 2^31. */
 const VIEWS_AHEAD_MAX = 1_000_000;
 /** A node says that it builds its page file if it reads a snapshot of this size. */
@@ -51,6 +61,8 @@ export interface Owner {
   readonly pages?: NodePages | undefined;
   /** The stored indexes of this map are known to be wrong. */
   readonly staleMap?: string | undefined;
+  /** Whether the node came to its service by a join. */
+  readonly hasJoined?: boolean;
   /** Ends a long start. */
   readonly signal?: AbortSignal | undefined;
   /** If given, only a snapshot with one of these digests (hex) is used. */
@@ -66,7 +78,7 @@ export interface Owner {
  * @throws NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
  */
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
-  const { suite, pages, keyring } = owner;
+  const { suite, pages, keyring, hasJoined = false } = owner;
   const { nowMs } = dataDir.environment.clock;
   const keys = replayKeysOf(owner);
   const pageFile = pages?.fileFor(keyring.ledgerSecrets);
@@ -84,9 +96,27 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     const kept = pageFile && purpose === "resume" ? (pages?.lost ?? checkpointIn(pageFile)) : undefined;
     const checkpoint = typeof kept === "object" ? kept : undefined;
     const decoder = new Replay(keys, hardState ?? NOTHING_YET);
-    const found = await findLedger(dataDir, suite, decoder, files, checkpoint?.seqno);
-    const { firstSeqno, lastSeqno } = found;
-    const stored = { hardState, firstSeqno, lastSeqno, snapshots: files };
+    let closed: Uint8Array | undefined;
+    const isIntact = (entry: Uint8Array): boolean => {
+      const opens = decoder.isIntact(entry);
+      if (!opens) closed ??= entry.slice();
+      return opens;
+    };
+    const found = await inspectLedger(diskWith(dataDir), dataDir.ledgerPath, {
+      tailBytesMax: 0, // the core has the latest entries in memory
+      durable: seqno(Math.max(hardState?.commitSeqno ?? 0, hardState?.durable?.seqno ?? 0)),
+      neededFrom: checkpoint?.seqno,
+      isIntact,
+      // A node that is alone could only refuse, although its checkpoint has all that it needs.
+      takesHole: { suite, checksAll: hardState?.hasPeers === true },
+      // This matters only for an empty ledger. The snapshot is verified later.
+      snapshot: seqno(files.at(-1)?.seqno ?? 0),
+    });
+    const { firstSeqno, lastSeqno, end } = found;
+    if (closed !== undefined) await requireOwnSecrets(dataDir, suite, found, closed);
+    // An attested node comes back under a new id, which has acknowledged nothing.
+    const keepsGap = dataDir.attestation === undefined;
+    const stored = { hardState, firstSeqno, lastSeqno, snapshots: files, end, keepsGap, hasJoined };
     const restart = new Restart({ ...keys, pages: pageFile }, stored, purpose);
     const whyNot = typeof kept === "object" ? await startAt(kept, restart, found, owner, dataDir) : kept;
     const isAtCheckpoint = checkpoint !== undefined && whyNot === undefined;
@@ -124,7 +154,13 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     for await (const entry of found.entriesFrom(seqno(start + 1))) {
       if (owner.signal?.aborted) await keeper?.finish();
       owner.signal?.throwIfAborted();
-      replay.handleEntry(entry);
+      try {
+        replay.handleEntry(entry);
+      } catch (error) {
+        if (error instanceof FaultError && !decoder.isIntact(entry))
+          await requireOwnSecrets(dataDir, suite, found, entry);
+        throw error;
+      }
       if (untold !== undefined && checkpoints?.isWorthwhile === true) tell();
       if (keeper?.isOverdue === true) await keeper.finish();
     }
@@ -138,6 +174,8 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     owner.checkReplay?.(replay);
 
     await dataDir.repair(written);
+    // After the cut nothing else shows the loss, so the gap must be durable before it.
+    if (replay.hardState !== decoder.hardState) await dataDir.writeHardState(replay.hardState);
     pages?.removeIfDiscarded();
     // A program that is always killed soon after its start would otherwise never get a checkpoint.
     const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewIndexes === true;
@@ -150,14 +188,19 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       await dataDir.setAside(`snapshots/${file.name}`);
       skip(file, `it is ahead of the ledger, which ends with entry ${lastSeqno}. Its name ends with ".ignored" now`);
     }
-    const { storage: ledger } = await found.open();
+    const { storage: ledger, keptPaths } = await found.open();
+    if (mayLackEntries(end) || replay.hardState.gap !== undefined) {
+      const why = lossText(replay, end, keptPaths, purpose);
+      dataDir.observer?.({ type: "problem", what: READ_END, why, atMs: dataDir.environment.clock.nowMs() });
+    }
     if (lastSeqno < firstSeqno) ledger.startAfter(start);
     return { replay, ledger, snapshots, unread: isAtCheckpoint ? unreadBefore(checkpoint, restart) : older };
   } catch (cause) {
     if (cause instanceof FaultError) throw asNodeError(cause);
     if (!(cause instanceof LedgerError)) throw cause;
     const what = `The ledger of this node cannot be opened: ${errorMessage(cause)}`;
-    throw new NodeError("fault", `${what}. Check its files with "sealane ledger verify".`, { cause });
+    const advice = cause.code === "storage-failed" ? "the disk" : 'its files with "sealane ledger verify"';
+    throw new NodeError("fault", `${what}. Check ${advice}.`, { cause });
   }
 }
 
@@ -171,6 +214,29 @@ export async function checkStartsFrom(
   const content = await contentOf(directory, { name, digests: new PieceDigests() }, owner, undefined, OF_THE_SERVICE);
   if (content instanceof LedgerError) throw content;
   new Replay(replayKeysOf(owner), NOTHING_YET, content);
+}
+
+/**
+ * An entry that does not decrypt counts as damaged. But a signature that covers it proves that it
+ * is whole, and that the node has the wrong secrets.
+ */
+async function requireOwnSecrets(dataDir: DataDir, suite: CryptoSuite, found: FoundLedger, closed: Uint8Array) {
+  const { ledgerPath, snapshotsPath, disk, keyFiles } = dataDir;
+  const entry = unlessThrown(LedgerError, () => decodeEntry(suite, undefined, closed));
+  if (entry === undefined) return;
+  const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath, disk) } : {};
+  const { verifyLedger } = await import("./verifiers.js");
+  const result = await verifyLedger(ledgerDirectory(ledgerPath, disk), { suite, ...base });
+  if (!result.ok || (result.lastSigned?.seqno ?? 0) <= entry.seqno) return;
+  if (keyFiles === undefined)
+    throw new NodeError("fault", "The secrets of the service do not open the ledger of this node. It is another one.");
+  const what = "The secrets in node.private.json do not open the ledger of this node";
+  const [, copy] = keyFiles.kept.names;
+  const how = keyFiles.kept.isChecked
+    ? `The file and ${copy} are`
+    : `The file has no valid ${copy}, and is damaged, is`;
+  const why = `${how} older than the ledger, or from another service`;
+  throw new NodeError("fault", `${what}. ${why}. Put the right files back, or let a new node join in its place.`);
 }
 
 function unreadBefore({ seqno: at, owner }: Checkpoint, { candidates }: Restart<SnapshotName>): Unread {

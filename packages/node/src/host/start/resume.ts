@@ -9,7 +9,7 @@ import { type Beginning, begin, type Site } from "./beginning.js";
  */
 export async function resume(site: Site, keyring: Keyring, staleMap?: string): Promise<Beginning> {
   const { settings, keys, dataDir, pages, signal } = site;
-  const owner = { ...settings, keys, keyring, pages, signal, staleMap };
+  const owner = { ...settings, keys, keyring, pages, signal, staleMap, hasJoined: keyring.nodes.length > 0 };
   const { replay, ...files } = await readBack(dataDir, owner, "resume");
   return begin(site, { ...files, keyring, start: { type: "resume", replay, nodes: keyring.nodes } });
 }
