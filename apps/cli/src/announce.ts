@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RunningNode } from "@sealane/node";
 import { moduleOf } from "./app.js";
 import type { NodeFlags } from "./commands/node-checks.js";
@@ -17,8 +18,8 @@ export async function announce(
   { resumed, isFirst, isRecovery }: Readonly<Record<"resumed" | "isFirst" | "isRecovery", boolean>>,
 ): Promise<void> {
   const dataDir = resolve(flags.dataDir);
-  const serviceCertificate = join(dataDir, "service.pem");
-  const memberKey = [join(dataDir, "member0.private.pem")].find(existsSync);
+  const serviceCertificate = join(dataDir, NODE_FILES.service);
+  const memberKey = [join(dataDir, NODE_FILES.memberKey)].find(existsSync);
   const { phase } = node.state();
   const facts = {
     nodeId: node.nodeId,
@@ -82,7 +83,7 @@ function waitingLines(
 ): string[] {
   if (isRecovery)
     return ["This node waits for the shares of the members. Each of them runs:", `  ${shareCommand(node)}`];
-  const trust = `  ${trustCommand(node, join(resolve(dataDir), "service.pem"), url)}`;
+  const trust = `  ${trustCommand(node, join(resolve(dataDir), NODE_FILES.service), url)}`;
   if (!resumed || attestation === undefined) {
     return ["This node waits until a member of the service trusts it. Run in another terminal:", trust];
   }
@@ -99,7 +100,11 @@ export function shareCommand({ apiUrl }: RunningNode): string {
 }
 
 /** The command with which a member trusts this node. */
-export function trustCommand({ nodeId }: RunningNode, serviceCertificate = "service.pem", url?: string): string {
+export function trustCommand(
+  { nodeId }: RunningNode,
+  serviceCertificate: string = NODE_FILES.service,
+  url?: string,
+): string {
   const service = `--service-cert ${shell.word(serviceCertificate)} --url ${url === undefined ? "https://…" : shell.word(url)}`;
   return `sealane trust ${nodeId} --member-key MEMBER_KEY.pem ${service}`;
 }

@@ -5,6 +5,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { RunningConsole } from "@sealane/console";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { App } from "@sealane/node";
 import { errorCode } from "@sealane/wire";
 import { openConsole } from "./console.js";
@@ -81,11 +82,11 @@ export function tryLine(
 }
 
 function certificateFile(dir: string): string {
-  return join(dir, "node0", "service.pem");
+  return join(dir, "node0", NODE_FILES.service);
 }
 
 function memberKeyFile(dir: string): string {
-  return join(dir, "node0", "member0.private.pem");
+  return join(dir, "node0", NODE_FILES.memberKey);
 }
 
 function keyFile(dir: string, id: string): string {

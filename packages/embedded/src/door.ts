@@ -9,13 +9,11 @@ import { chmod, mkdir, readdir, readFile, realpath, stat, symlink, unlink, write
 import { connect, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, isAbsolute, join } from "node:path";
-import { requireAccess } from "@sealane/node/embedded/internal";
+import { NODE_FILES, requireAccess } from "@sealane/node/embedded/internal";
 import { withShortPath } from "@sealane/node/lock";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { VERSION } from "./pipe.js";
 
-/** Only the owner may enter it. */
-const GUESTS = "guests";
 const NOTE = "holder.json";
 /** Up to 0.4.0, the socket had this name. */
 const OLD_SOCKET = "socket";
@@ -44,7 +42,7 @@ export function newSecret(): string {
  * @returns a function that removes all that again. Call it before the lock is released.
  */
 export async function openDoor(folder: string, secret: string, server: Server): Promise<() => Promise<void>> {
-  const guests = join(folder, GUESTS);
+  const guests = join(folder, NODE_FILES.guests);
   if (!(await makeFolder(guests))) await clear(folder);
   const [place, found] = await Promise.all([placeOf(folder), listen(guests, server)]);
   await writeFile(join(guests, NOTE), JSON.stringify({ version: VERSION, secret, place, ...found }), { mode: 0o600 });
@@ -63,14 +61,15 @@ export async function openDoor(folder: string, secret: string, server: Server): 
 export async function readDoor(folder: string): Promise<Door | undefined> {
   try {
     const { version, secret, place, address, problem } = fieldsOf(
-      JSON.parse(await readFile(join(folder, GUESTS, NOTE), "utf8")),
+      JSON.parse(await readFile(join(folder, NODE_FILES.guests, NOTE), "utf8")),
     );
     const textOf = (value: unknown) => (typeof value === "string" ? value : undefined);
     return { version, secret: String(secret), place, address: textOf(address), problem: textOf(problem) };
   } catch (error) {
     // Windows says EPERM or EBUSY about a file that is being removed or scanned.
     if (error instanceof SyntaxError || /^(ENOENT|ENOTDIR|EPERM|EBUSY)$/.test(errorCode(error) ?? "")) return undefined;
-    if (errorCode(error) === "EACCES") await requireAccess(folder, ["", GUESTS, join(GUESTS, NOTE)], "read");
+    if (errorCode(error) === "EACCES")
+      await requireAccess(folder, ["", NODE_FILES.guests, join(NODE_FILES.guests, NOTE)], "read");
     throw error;
   }
 }
@@ -84,7 +83,9 @@ export async function placeOf(folder: string): Promise<string> {
 
 /** Gives `use` the path for the address of a note. */
 export function withPath<T>(folder: string, address: string, use: (path: string) => Promise<T>): Promise<T> {
-  return isAbsolute(address) ? use(address) : withShortPath(join(folder, GUESTS), (short) => use(join(short, address)));
+  return isAbsolute(address)
+    ? use(address)
+    : withShortPath(join(folder, NODE_FILES.guests), (short) => use(join(short, address)));
 }
 
 /** Where a holder of 0.4.0 listens. */
@@ -135,7 +136,7 @@ async function listen(guests: string, server: Server): Promise<Pick<Door, "addre
 
 /** Removes the note and the socket of a holder, which may have been killed. */
 async function clear(folder: string): Promise<void> {
-  const guests = join(folder, GUESTS);
+  const guests = join(folder, NODE_FILES.guests);
   const names = await readdir(guests);
   if (names.length === 0) return;
   // A note of another user cannot be read. The holder of a copied note may still live.

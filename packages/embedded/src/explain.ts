@@ -3,13 +3,14 @@
  * neither. So these functions say what has happened to the folder, and keep the first error as the
  * cause.
  */
+
 import { ClientError } from "@sealane/client/platform";
 import { errorCode, errorMessage, fieldsOf } from "@sealane/wire";
+import { isNoRoom } from "@sealane/wire/internal";
 
 /** For a ledger that is alone, each of these codes means that no answer came. */
 const NO_ANSWER = /^(no-quorum|no-primary|stopping|unreachable|timeout|undecided)$/;
 const SYSTEM_CODE = /^E[A-Z]+$/;
-const NO_ROOM = /^(ENOSPC|EDQUOT)$/;
 const CAUSES_MAX = 8;
 /**
  * A node says exactly which file is damaged. Only these parts of its advice do not fit a folder.
@@ -57,7 +58,7 @@ export function explainOpen(folder: string, error: unknown): unknown {
   const code = errorCode(error);
   if (code === "data-dir-taken") {
     error.message = `${folder} was removed or replaced, or another machine has taken it. Nothing more is written.`;
-  } else if (system !== undefined && (code !== "data-dir-damaged" || NO_ROOM.test(errorCode(system) ?? ""))) {
+  } else if (system !== undefined && (code !== "data-dir-damaged" || isNoRoom(system))) {
     error.message = cannotUse(folder, system);
   } else if (code !== "not-embedded") {
     error.message = IN_A_FOLDER.reduce((text, [words, others]) => text.replace(words, others), error.message);
@@ -66,7 +67,7 @@ export function explainOpen(folder: string, error: unknown): unknown {
 }
 
 function cannotUse(folder: string, system: unknown): string {
-  const advice = NO_ROOM.test(errorCode(system) ?? "") ? "Make room on its disk" : "Check it and its disk";
+  const advice = isNoRoom(system) ? "Make room on its disk" : "Check it and its disk";
   return `The folder ${folder} cannot be used: ${errorMessage(system)}. ${advice}.`;
 }
 

@@ -1,4 +1,5 @@
 /** The client of a folder, from `open` to `close`. Each of its promises settles in time. */
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type {
@@ -11,6 +12,7 @@ import type {
   VerifiedReceipt,
 } from "@sealane/client";
 import { ClientError, ServiceClient, TIMEOUT_MS_DEFAULT } from "@sealane/client/platform";
+import { NODE_FILES } from "@sealane/node/embedded/internal";
 import { errorMessage, fieldsOf } from "@sealane/wire";
 import { Access, type HoldingOptions } from "./access.js";
 import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
@@ -125,7 +127,7 @@ export class FolderClient extends ServiceClient {
   }
 
   async #readCertificate(): Promise<void> {
-    const text = await readFile(join(this.#path, "service.pem"), "utf8").catch(async (cause: unknown) => {
+    const text = await readFile(join(this.#path, NODE_FILES.service), "utf8").catch(async (cause: unknown) => {
       await this.#access.ledger.requireFiles();
       throw cause;
     });

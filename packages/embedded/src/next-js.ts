@@ -1,6 +1,8 @@
 /** Keeps a ledger safe from the builds of Next.js, which delete and copy folders without a word. */
+
 import { existsSync } from "node:fs";
 import { basename, isAbsolute, relative, resolve, sep } from "node:path";
+import { NODE_FILES } from "@sealane/node/embedded/internal";
 import { fieldsOf } from "@sealane/wire";
 
 const BUILD_DEFAULT = ".next";
@@ -51,8 +53,7 @@ function outsideServer(folder: string): string {
   const build = buildAround(folder, BUILD_DEFAULT);
   if (build === undefined) return folder;
   const harm = `the next build of Next.js deletes ${folder}`;
-  if (!exists(resolve(folder, "node.private.json")))
-    throw new TypeError(`${harm}. Choose a path outside ${build.path}`);
+  if (!exists(resolve(folder, NODE_FILES.keys))) throw new TypeError(`${harm}. Choose a path outside ${build.path}`);
   warnOnce(`${harm}. Move that ledger out of ${build.path}`);
   return folder;
 }

@@ -1,4 +1,6 @@
 /** Entry point `@sealane/ledger/snapshot`: takes, reads and verifies snapshots of the state. */
+
+export { parseSnapshotName, type SnapshotName } from "./names.js";
 export {
   type DecodedSnapshot,
   decodeSnapshot,
@@ -17,7 +19,6 @@ export type { SnapshotEntries, SnapshotEntry, SnapshotMap, SnapshotMapState } fr
 export type { MapHead, SnapshotStart } from "./snapshot/read-domain.js";
 export { type LedgerBase, snapshotBase } from "./snapshot/snapshot-base.js";
 export { SNAPSHOT_EVIDENCE_TABLE, snapshotEvidence } from "./snapshot/snapshot-evidence.js";
-export { parseSnapshotName, type SnapshotName } from "./snapshot/snapshot-name.js";
 export {
   SNAPSHOT_FILE_BYTES_MAX,
   takeNothing,

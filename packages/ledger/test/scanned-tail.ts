@@ -1,6 +1,9 @@
 /** A small real ledger, and the rules that a scan must follow when its tail is damaged or torn. */
 import { equalBytes, formatTxId, seqno, view } from "@sealane/wire";
 import { expect } from "vitest";
+import { memorySource } from "../src/chunks/ledger-source.js";
+import { mayLackEntries } from "../src/chunks/scan.js";
+import { scanFiles } from "../src/chunks/scan-files.js";
 import { inspectLedger, type OpenLedgerOptions } from "../src/files/open-ledger.js";
 import type { LedgerEntry } from "../src/log/ledger.js";
 import { MemoryDisk } from "../src/testing/memory-disk.js";
@@ -74,6 +77,11 @@ export async function checkDamage(files: Map<string, Uint8Array>, last: number, 
   const shown = name === "ledger_3" || (kept < 6 && last >= 8 && isLastIntact) ? 6 : 0;
   if (shown > (end.type === "hole" ? end.through.seqno : 0)) wrong(`entry ${shown} is known to be committed`);
   if (end.type === "hole") checkThrough(end.through, last, wrong);
+
+  // A reader without secrets may miss damage that the verifier finds, but never a signature.
+  const seen = await scanFiles(await memorySource(new Map([...files, [name, bytes]])).files());
+  const signed = seen.chunks.findLast((chunk) => chunk.signed !== undefined)?.signed;
+  if (!mayLackEntries(seen.end) && signed !== last - (last % 2)) wrong("a backup would lack the last signature");
 }
 
 export function checkThrough(through: { view: number; seqno: number }, most: number, wrong: (why: string) => never) {

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { readServiceCertificate, shownPath } from "@sealane/crypto/files";
 import { ledgerFile } from "@sealane/ledger/files";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { pause, systemEnvironment } from "@sealane/node/internal";
 import { errorCode, errorMessage } from "@sealane/wire";
 import { OperateError } from "./errors.js";
@@ -17,7 +18,7 @@ const CERTIFICATE_BYTES_MAX = 65_536;
 export type CertificateSource = string | (() => Promise<string>);
 
 export function certificateOfNode(dataDir: string, { disk } = systemEnvironment): CertificateSource {
-  const path = join(dataDir, "service.pem");
+  const path = join(dataDir, NODE_FILES.service);
   return () =>
     ledgerFile(disk, path, path)
       .then((file) => file.read(0, CERTIFICATE_BYTES_MAX))

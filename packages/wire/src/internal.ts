@@ -11,5 +11,5 @@ export { isRecoveryName, recoveryName } from "./recovery-name.js";
 export { reservedFor } from "./reserved-caller.js";
 export { withLongEscapes } from "./safe-text.js";
 export { isStrayFile } from "./stray-files.js";
-export { isDate } from "./unknown.js";
+export { isDate, isNoRoom, NO_ROOM_CODES } from "./unknown.js";
 export { type UserShell, userShell } from "./user-shell.js";

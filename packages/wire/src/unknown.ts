@@ -14,6 +14,12 @@ export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
 /** Node.js has no name for a quota that is used up. Its number is 122 on Linux, and 69 on macOS. */
 const QUOTA_CODE = /^Unknown system error -(122|69)$/;
 const QUOTA_MESSAGE = /^Unknown system error -(122|69): Unknown system error -\1\b/;
+export const NO_ROOM_CODES: readonly string[] = ["ENOSPC", "EDQUOT"];
+
+/** Whether a write has failed because the disk is full, or a quota is used up. */
+export function isNoRoom(error: unknown): boolean {
+  return NO_ROOM_CODES.includes(errorCode(error) ?? "");
+}
 
 /** The `code` that Node.js and Sealane put on their errors, such as `ENOENT` or `EDQUOT`. */
 export function errorCode(error: unknown): string | undefined {

@@ -1,6 +1,7 @@
 /** `sealane backup`: copies what is new in a node's ledger to a backup. */
 import { existsSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { NodeBackedUp } from "@sealane/operate";
 import { formatTxId } from "@sealane/wire";
 import { type Command, Option } from "commander";
@@ -92,7 +93,7 @@ async function report(io: Io, done: NodeBackedUp, { json, dryRun = false }: Back
 
 /** The user of an embedded ledger has never heard of its member. */
 function keyAdvice(dataDir: string): string {
-  const name = "member0.encryption.private.pem";
+  const name = NODE_FILES.memberEncryptionKey;
   if (!existsSync(join(dataDir, name))) return `the backup is encrypted, and only your copy of ${name} opens it.`;
   const others = "Keep it in another safe place, with member0.private.pem and service.pem";
   return `the backup is encrypted, and only the key ${join(dataDir, name)} opens it. ${others}. Restore with --embedded.`;

@@ -1,5 +1,6 @@
 /** The flags with which a command uses a folder in the place of a service. */
 import { join } from "node:path";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { Command } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
@@ -25,7 +26,7 @@ export function addFolderOptions(command: Command): Command {
     .option("--as-role <role>", "with --as: a role of that caller; repeat it for several", collect(String))
     .on("option:data-dir", (folder: string) => {
       if (command.getOptionValueSource("serviceCert") !== "cli")
-        command.setOptionValueWithSource("serviceCert", join(folder, "service.pem"), "cli");
+        command.setOptionValueWithSource("serviceCert", join(folder, NODE_FILES.service), "cli");
     });
 }
 

@@ -1,6 +1,7 @@
 /** `sealane join`: asks a service to let this node in. */
 
 import { join } from "node:path";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { Command } from "commander";
 import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -63,7 +64,7 @@ async function warnOfOtherService(io: Io, flags: NodeFlags, given: string): Prom
   const { dataDir } = flags;
   const { readServicePem } = await import("../inputs.js");
   const { serviceIdOf } = await import("@sealane/console/wording");
-  const pem = await readServicePem(inputOf(flags, join(dataDir, "service.pem")));
+  const pem = await readServicePem(inputOf(flags, join(dataDir, NODE_FILES.service)));
   if (serviceIdOf(pem) === serviceIdOf(given)) return;
   const what = `${dataDir} already holds a node, whose service has another certificate than --service-cert`;
   io.warnLine(`sealane: ${what}. ${WHICH_SERVICE}`);

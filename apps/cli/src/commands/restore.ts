@@ -2,6 +2,7 @@
 
 import { readdir } from "node:fs/promises";
 import type { RestorePlan } from "@sealane/ledger/backup";
+import { isNumbered, NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RestoreService } from "@sealane/node";
 import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
@@ -16,7 +17,7 @@ import { inputOf } from "./node-checks.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 import { serviceCertOption } from "./service-options.js";
 
-const OF_A_LEDGER = /^(node\.(private\.)?json|ledger|snapshots|(checkpoint|ledger)_\d.*)$/;
+const OF_A_NODE: readonly string[] = [NODE_FILES.node, NODE_FILES.keys, NODE_FILES.ledger, NODE_FILES.snapshots];
 
 interface RestoreFlags extends NodeFlags {
   readonly serviceCert: Input;
@@ -113,7 +114,8 @@ async function requireUnused({ dataDir, embedded }: RestoreFlags): Promise<void>
     if (errorCode(error) !== "ENOENT") throw error;
     return [];
   });
-  const used = names.find((name) => (embedded === true ? !isStrayFile(name) : OF_A_LEDGER.test(name)));
+  const isOfLedger = (name: string): boolean => OF_A_NODE.includes(name) || isNumbered(name, "checkpoint", "chunk");
+  const used = names.find((name) => (embedded === true ? !isStrayFile(name) : isOfLedger(name)));
   if (used === undefined) return;
   const what = `${dataDir} already has ${safeText(used)}, so the restore may refuse it`;
   throw new CliError(`${what}. Choose a new --data-dir, unless you repeat an interrupted restore`);

@@ -7,6 +7,7 @@ import { pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { syncNewName } from "@sealane/ledger/files/internal";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
@@ -120,7 +121,7 @@ async function fill(dir: string, { flags, places, service, appName, names, votes
   });
   for (const place of places)
     await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, moduleOf(flags.app)));
-  await writeAtomically(join(dir, "service.pem"), serviceCertificate);
+  await writeAtomically(join(dir, NODE_FILES.service), serviceCertificate);
   return { nodeIds, fingerprint: serviceIdOf(serviceCertificate) };
 }
 
@@ -160,7 +161,7 @@ async function publish(part: string, target: string, folder: string): Promise<vo
   await rmdir(target); // Windows renames nothing onto a directory.
   await nodeDisk.rename(part, target);
   await nodeDisk.syncDirectory(dirname(target));
-  await syncNewName(join(target, "service.pem")); // Windows can sync only a file.
+  await syncNewName(join(target, NODE_FILES.service)); // Windows can sync only a file.
 }
 
 function taken(folder: string): CliError {

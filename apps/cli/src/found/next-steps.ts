@@ -1,6 +1,7 @@
 /** What `sealane found` tells its user at the end. */
 
 import { join } from "node:path";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { formatAddress } from "@sealane/wire";
 import { moduleOf } from "../app.js";
 import { shell } from "../shell.js";
@@ -55,7 +56,7 @@ function portsOf(places: readonly PlannedNode[], kind: "node" | "api"): string {
 function using({ folder, flags: { app }, places, names: [name], fingerprint }: Founded): string[] {
   const variables = {
     SEALANE_URL: `https://${formatAddress(places[0].api)}`,
-    SEALANE_SERVICE_CERT: join(folder, "service.pem"),
+    SEALANE_SERVICE_CERT: join(folder, NODE_FILES.service),
   };
   const key = name === undefined ? "MEMBER_KEY.pem" : shell.word(join(folder, "members", name, "signing.pem"));
   return [

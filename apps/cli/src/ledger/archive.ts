@@ -1,6 +1,7 @@
 /** Moves old chunks to another directory. */
 import { LedgerError } from "@sealane/ledger";
 import { type Archived, archiveBelow, missingFromArchives } from "@sealane/ledger/files";
+import { chunkNamed } from "@sealane/ledger/names/internal";
 import { openLedgerFiles } from "@sealane/operate/store";
 import { safeText, seqno } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
@@ -26,7 +27,7 @@ export async function archive(
   const { ledger: chunks, snapshots } = directories;
   if (chunks === undefined || snapshots === undefined)
     throw new CliError(`"${directory}" has no snapshots, so the node still needs all of its ledger files`);
-  const firsts = (await ledger.files()).flatMap(({ name }) => /^ledger_(\d+)/.exec(name)?.[1] ?? []).map(Number);
+  const firsts = (await ledger.files()).flatMap(({ name }) => chunkNamed(name)?.first ?? []);
   const first = firsts.reduce((a, b) => Math.min(a, b));
   const missing = await missingFromArchives(chunks, first);
   if (missing !== undefined) {

@@ -6,6 +6,7 @@ import { LedgerError, type LedgerSource, verifyLedger } from "@sealane/ledger";
 import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
 import { describeHole, holding, scanFiles } from "@sealane/ledger/internal";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { storedState } from "@sealane/node/files/internal";
 import { knownCommit, nodeFiles } from "@sealane/operate/internal";
@@ -28,7 +29,7 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
   const disk = isAttested ? confinedDisk(dataDir) : nodeDisk;
   try {
     const { last, damage, startsAt } = await planRestore(filesOf(dataDir, isAttested));
-    const written = await lastWritten(ledgerDirectory(join(dataDir, "ledger"), disk));
+    const written = await lastWritten(ledgerDirectory(join(dataDir, NODE_FILES.ledger), disk));
     const unsigned = written === last.seqno + 1 ? `entry ${written}` : `the entries ${last.seqno + 1} to ${written}`;
     return {
       kept: `the service will have everything up to ${formatTxId(last)}`,

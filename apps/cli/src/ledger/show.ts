@@ -7,6 +7,7 @@ import {
   type LedgerSecrets,
   type PlacedEntry,
 } from "@sealane/ledger";
+import { chunkNamed } from "@sealane/ledger/names/internal";
 import { openLedgerFiles } from "@sealane/operate/store";
 import { CliError, usageError } from "../cli-error.js";
 import { nativeSuite } from "../inputs.js";
@@ -30,7 +31,7 @@ export async function show(
   if (from > to) throw usageError(`--from ${from} is greater than --to ${to}`);
   const { ledger: source } = await openLedgerFiles(directory);
   const keys = await readLedgerSecrets(secrets);
-  const first = Math.min(...(await source.files()).flatMap(({ name }) => firstSeqnoOf(name)));
+  const first = Math.min(...(await source.files()).flatMap(({ name }) => chunkNamed(name)?.first ?? []));
   if (from < first) io.warnLine(`this ledger starts with entry ${first}. Earlier ones are archived or not fetched yet`);
   // The last entry may be incomplete, after a crash or while a node writes it. `entriesFrom` stops
   // before it.
@@ -40,11 +41,6 @@ export async function show(
     const lines = json === true ? [JSON.stringify(entryJson(stored, entry))] : entryLines(stored, entry);
     for (const line of lines) if (!(await io.printLine(line))) return;
   }
-}
-
-function firstSeqnoOf(chunkName: string): number[] {
-  const [, first] = /^ledger_([1-9]\d{0,15})(-\d+(\.committed)?)?$/.exec(chunkName) ?? [];
-  return first === undefined ? [] : [Number(first)];
 }
 
 function decoded({ file, offset, seqno, bytes }: PlacedEntry, secrets: LedgerSecrets | undefined): DecodedEntry {

@@ -1,6 +1,7 @@
 /** Checks a whole ledger and prints what it found. */
 import { serviceIdOf as idOfService } from "@sealane/console/wording";
 import type { LedgerRefused, LedgerVerified, StatementFindings } from "@sealane/ledger";
+import { PREFIX } from "@sealane/ledger/names/internal";
 import { checkLedger, type QuoteFindings } from "@sealane/operate";
 import { formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
@@ -132,7 +133,7 @@ function quoteLines({ format, checked, undated, archived, weaknesses }: QuoteFin
 
 /** Names the first bad entry. */
 export function refusal({ at, code, message }: LedgerRefused): string {
-  if (at.file.startsWith("snapshot_")) return `${at.file} is bad: ${code}: ${message}`;
+  if (at.file.startsWith(PREFIX.snapshot)) return `${at.file} is bad: ${code}: ${message}`;
   const where = at.file === "" ? "the directory" : `entry ${at.seqno} (${at.file}, offset ${at.offset})`;
   const crash = ". A crash can leave such an end. For a node, `sealane recover --dry-run` checks the entries before it";
   const stale =

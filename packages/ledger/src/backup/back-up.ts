@@ -4,28 +4,17 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { errorCode, errorMessage, formatTxId, type Seqno, type TxId } from "@sealane/wire";
-import { openChunkName } from "../chunks/chunk-name.js";
 import { orderChunks } from "../chunks/chunk-walk.js";
 import { holding, type LedgerFile, type LedgerSource } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
-import { committedSnapshots } from "../snapshot/snapshot-name.js";
+import { endName, LEDGER_FOLDER, openChunkName, SNAPSHOTS_FOLDER, tailName } from "../names.js";
+import { committedSnapshots } from "../snapshot/snapshot-file.js";
 import type { Checkpoint, VerifyResult } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { checkOwner, checkpointFile, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
 import { accepted, committedPart } from "./committed-part.js";
 import { copyEarlierChunks } from "./earlier-chunks.js";
-import {
-  type BackupPlace,
-  backupContents,
-  currentTail,
-  endName,
-  LEDGER_FOLDER,
-  type PlaceNames,
-  readNames,
-  renamed,
-  SNAPSHOTS_FOLDER,
-  tailName,
-} from "./place.js";
+import { type BackupPlace, backupContents, currentTail, type PlaceNames, readNames, renamed } from "./place.js";
 import { holesIn, planBackup, planEarlier, planRemoval } from "./plan.js";
 import { checkIsBackup, checkReaches, checkSameHistory, checkSharesNothing, differingChunks } from "./refusals.js";
 

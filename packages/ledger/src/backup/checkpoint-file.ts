@@ -5,8 +5,9 @@ import type { LedgerFile } from "../chunks/ledger-source.js";
 import { SignatureChecker } from "../entry/check-signature.js";
 import { jsonIn } from "../entry/service-tables.js";
 import { LedgerError } from "../errors.js";
+import { checkpointName } from "../names.js";
 import type { Checkpoint } from "../verify/verification.js";
-import { checkpointName, readNames } from "./place.js";
+import { readNames } from "./place.js";
 
 /** A checkpoint has a certificate for each node that ever was in the service. */
 const CHECKPOINT_BYTES_MAX = 64 * 1024 * 1024;

@@ -1,7 +1,6 @@
 /** Finds the committed entries in the ledger of a node, also while the node writes to it. */
 
 import { ChunkCursor, tableOffsetOf } from "../chunks/chunk-cursor.js";
-import { committedChunkName, openChunkName } from "../chunks/chunk-name.js";
 import { type ChunkFile, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { parseEntryHeader } from "../entry/entry-header.js";
@@ -13,6 +12,7 @@ import {
   FLAG_CHUNK_ENDS_BEFORE,
   FLAGS_OFFSET,
 } from "../limits.js";
+import { committedChunkName, openChunkName } from "../names.js";
 import type { LedgerVerified, VerifyResult } from "../verify/verification.js";
 import { renamed, type Stretch } from "./place.js";
 

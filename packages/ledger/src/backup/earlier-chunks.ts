@@ -8,8 +8,9 @@ import { checkEarlierChunk, finishedChunk } from "../chunks/finished-chunk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { signedLeaf } from "../chunks/signed-leaf.js";
 import { LedgerError } from "../errors.js";
+import { LEDGER_FOLDER } from "../names.js";
 import type { FixedPart } from "./committed-part.js";
-import { type BackupPlace, backupContents, LEDGER_FOLDER, renamed } from "./place.js";
+import { type BackupPlace, backupContents, renamed } from "./place.js";
 
 /**
  * Copies the newest chunk first, so that the backup gets no new gap.

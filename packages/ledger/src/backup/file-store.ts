@@ -1,7 +1,8 @@
 /** The one interface to wherever backups and published logs are kept. */
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
-import { type BackupPlace, LEDGER_FOLDER, SNAPSHOTS_FOLDER } from "./place.js";
+import { LEDGER_FOLDER, PREFIX, SNAPSHOTS_FOLDER } from "../names.js";
+import type { BackupPlace } from "./place.js";
 
 /** Files by their names, such as `tile/0/017`. `openStore` of `@sealane/operate` opens one. */
 export interface FileStore {
@@ -38,8 +39,8 @@ export interface FileHeaders {
 
 /** Chunks and snapshots at the top show that the store serves as something else. */
 const PREFIXES = [
-  ...["checkpoint_", "ledger_", "snapshot_"],
-  ...[`${LEDGER_FOLDER}ledger_`, `${LEDGER_FOLDER}tail_`, `${SNAPSHOTS_FOLDER}snapshot_`],
+  ...[PREFIX.checkpoint, PREFIX.chunk, PREFIX.snapshot],
+  ...[LEDGER_FOLDER + PREFIX.chunk, LEDGER_FOLDER + PREFIX.tail, SNAPSHOTS_FOLDER + PREFIX.snapshot],
 ];
 /** The form of all names in a backup. Another one could lead out of a directory. */
 const NAME = /^(ledger\/|snapshots\/)?[a-z]+_[0-9a-z._-]+$/;

@@ -9,10 +9,18 @@
  */
 
 import { errorCode } from "@sealane/wire";
-import { openChunkName, parseChunkName } from "../chunks/chunk-name.js";
 import { asOpenChunk } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
-import { parseSnapshotName, type SnapshotName } from "../snapshot/snapshot-name.js";
+import {
+  chunkNamed,
+  LEDGER_FOLDER,
+  openChunkName,
+  parseCheckpointName,
+  parseSnapshotName,
+  parseTailName,
+  SNAPSHOTS_FOLDER,
+  type SnapshotName,
+} from "../names.js";
 
 /** Where a backup is. `read` throws an error with the code `ENOENT` for a file that is gone. */
 export interface BackupPlace {
@@ -48,25 +56,6 @@ export interface PlaceNames {
   readonly ends: readonly number[];
 }
 
-export const LEDGER_FOLDER = "ledger/";
-export const SNAPSHOTS_FOLDER = "snapshots/";
-const TAIL_NAME = /^tail_([1-9][0-9]{0,15})-([1-9][0-9]{0,15})$/;
-const CHECKPOINT_NAME = /^checkpoint_([0-9]{1,16})\.json$/;
-const END_NAME = /^checkpoint_([0-9]{1,16})\.end$/;
-
-export function tailName({ first, last }: Pick<Stretch, "first" | "last">): string {
-  return `${LEDGER_FOLDER}tail_${first}-${last}`;
-}
-
-export function checkpointName(seqno: number): string {
-  return `checkpoint_${seqno}.json`;
-}
-
-/** An empty file. Without it, a backup that has lost its tail would look whole. */
-export function endName(seqno: number): string {
-  return `checkpoint_${seqno}.end`;
-}
-
 /** Sorts the names of files in a place. Names that are not part of a backup are skipped. */
 export function readNames(names: readonly string[]): PlaceNames {
   const chunks: Stretch[] = [];
@@ -75,21 +64,18 @@ export function readNames(names: readonly string[]): PlaceNames {
   const checkpoints: number[] = [];
   const ends: number[] = [];
   for (const name of names) {
-    const [, checkpoint] = CHECKPOINT_NAME.exec(name) ?? [];
-    if (checkpoint !== undefined) checkpoints.push(Number(checkpoint));
-    const [, end] = END_NAME.exec(name) ?? [];
-    if (end !== undefined) ends.push(Number(end));
+    const checkpoint = parseCheckpointName(name);
+    if (checkpoint !== undefined) (checkpoint.isEnd ? ends : checkpoints).push(checkpoint.seqno);
     if (name.startsWith(SNAPSHOTS_FOLDER)) {
       const snapshot = parseSnapshotName(name.slice(SNAPSHOTS_FOLDER.length));
       if (snapshot?.committed === true) snapshots.push(snapshot);
     }
     if (!name.startsWith(LEDGER_FOLDER)) continue;
     const short = name.slice(LEDGER_FOLDER.length);
-    const chunk = parseChunkName(short);
-    if (typeof chunk === "object" && chunk.committed && chunk.last !== undefined)
-      chunks.push({ name, first: chunk.first, last: chunk.last });
-    const [, first, last] = TAIL_NAME.exec(short) ?? [];
-    if (first !== undefined && last !== undefined) tails.push({ name, first: Number(first), last: Number(last) });
+    const chunk = chunkNamed(short);
+    if (chunk?.committed && chunk.last !== undefined) chunks.push({ name, first: chunk.first, last: chunk.last });
+    const tail = parseTailName(short);
+    if (tail !== undefined) tails.push({ name, ...tail });
   }
   return {
     chunks: chunks.sort((a, b) => a.first - b.first),

@@ -1,7 +1,7 @@
 /** Decides what a backup still needs from a node, by the names of files alone. */
 import { LedgerError } from "../errors.js";
-import type { SnapshotName } from "../snapshot/snapshot-name.js";
-import { checkpointName, currentTail, endName, type PlaceNames, SNAPSHOTS_FOLDER, type Stretch } from "./place.js";
+import { checkpointName, endName, SNAPSHOTS_FOLDER, type SnapshotName } from "../names.js";
+import { currentTail, type PlaceNames, type Stretch } from "./place.js";
 
 /** What a node has. */
 export interface NodeNames<Chunk extends Stretch, Snapshot extends SnapshotName> {

@@ -1,8 +1,9 @@
 /** The checks that a node and a place must pass before a backup writes anything. */
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
+import { chunkNamed, isNumbered, LEDGER_FOLDER, SNAPSHOTS_FOLDER } from "../names.js";
 import type { FixedPart } from "./committed-part.js";
-import { LEDGER_FOLDER, SNAPSHOTS_FOLDER, type Stretch } from "./place.js";
+import type { Stretch } from "./place.js";
 import { hasEntriesOf, sharedFile } from "./same-entries.js";
 
 /** A ledger that has lost its end looks whole. Only the commit that its node has noted shows it. */
@@ -18,8 +19,11 @@ export function checkReaches(last: number, noted: number, lastFile: string | und
  * matter through which link the place was named.
  */
 export function checkIsBackup(files: readonly LedgerFile[], hasCheckpoint: boolean): void {
-  const foreign = hasCheckpoint ? /^ledger\/ledger_[0-9-]+$/ : /^(ledger\/|snapshots\/)?(ledger|snapshot)_[0-9]/;
-  const other = files.find(({ name }) => foreign.test(name));
+  const other = files.find(({ name }) => {
+    const short = name.slice(name.lastIndexOf("/") + 1);
+    if (hasCheckpoint) return name.startsWith(LEDGER_FOLDER) && chunkNamed(short)?.committed === false;
+    return isNumbered(short, "chunk", "snapshot");
+  });
   if (other === undefined) return;
   throw new LedgerError("corrupt", `the place has ${other.name}, which no backup wrote. Choose an empty place`);
 }

@@ -4,7 +4,7 @@ import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.j
 import { readFrame } from "../entry/entry-frame.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
 import { LedgerError } from "../errors.js";
-import type { SnapshotName } from "../snapshot/snapshot-name.js";
+import type { SnapshotName } from "../names.js";
 import { type BackupPlace, readNames } from "./place.js";
 import { readablePart } from "./restore-source.js";
 

@@ -1,23 +1,15 @@
 /** Opens what a restore reads: a backup, or the directory of a node that cannot start any more. */
 
 import { formatTxId } from "@sealane/wire";
-import { openChunkName } from "../chunks/chunk-name.js";
 import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import { vouchedBy } from "../chunks/damage-signs.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { describeHole, type ScannedTail } from "../chunks/scan.js";
 import { scanFiles } from "../chunks/scan-files.js";
 import { LedgerError } from "../errors.js";
+import { LEDGER_FOLDER, openChunkName } from "../names.js";
 import { entriesBefore, firstEntries } from "./committed-part.js";
-import {
-  type BackupContents,
-  type BackupPlace,
-  backupContents,
-  filesIn,
-  LEDGER_FOLDER,
-  readNames,
-  renamed,
-} from "./place.js";
+import { type BackupContents, type BackupPlace, backupContents, filesIn, readNames, renamed } from "./place.js";
 
 /**
  * The ledger of a node counts up to its last signature, as in a recovery. A backup has only

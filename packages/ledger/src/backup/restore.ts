@@ -4,16 +4,15 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { errorCode } from "@sealane/wire";
-import { openChunkName, parseChunkName } from "../chunks/chunk-name.js";
 import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES } from "../limits.js";
-import { parseSnapshotName } from "../snapshot/snapshot-name.js";
+import { chunkNamed, LEDGER_FOLDER, openChunkName, parseSnapshotName, SNAPSHOTS_FOLDER } from "../names.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { firstEntries } from "./committed-part.js";
-import { type BackupContents, type BackupPlace, filesIn, LEDGER_FOLDER, renamed, SNAPSHOTS_FOLDER } from "./place.js";
+import { type BackupContents, type BackupPlace, filesIn, renamed } from "./place.js";
 import type { RestorePlan } from "./restore-plan.js";
 import { readablePart } from "./restore-source.js";
 import { hasEntriesOf, isCopy, sharedFile } from "./same-entries.js";
@@ -135,11 +134,9 @@ async function checkCopies(found: readonly LedgerFile[], source: BackupContents)
   const chunks = orderChunks(await source.ledger.files());
   const snapshots = await source.snapshots.files();
   for (const file of found) {
-    const name = file.name.startsWith(LEDGER_FOLDER)
-      ? parseChunkName(file.name.slice(LEDGER_FOLDER.length))
-      : undefined;
-    if (typeof name === "object" && file.size <= CHUNK_HEADER_BYTES) continue; // It has no entry.
-    const chunk = chunks.find(({ first }) => typeof name === "object" && first === name.first);
+    const name = file.name.startsWith(LEDGER_FOLDER) ? chunkNamed(file.name.slice(LEDGER_FOLDER.length)) : undefined;
+    if (name !== undefined && file.size <= CHUNK_HEADER_BYTES) continue; // It has no entry.
+    const chunk = chunks.find(({ first }) => first === name?.first);
     if (chunk !== undefined && (await hasEntriesOf(chunk.file, file))) continue;
     const snapshot = snapshots.find((each) => `${SNAPSHOTS_FOLDER}${each.name}` === file.name);
     if (snapshot !== undefined && (await isCopy(snapshot, file))) continue;

@@ -5,8 +5,8 @@
 
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES } from "../limits.js";
+import { type ChunkName, parseChunkNames } from "../names.js";
 import { ChunkCursor, tableOffsetOf } from "./chunk-cursor.js";
-import { type ChunkName, parseChunkNames } from "./chunk-name.js";
 import type { LedgerFile, LedgerSource } from "./ledger-source.js";
 
 export interface ChunkFile extends ChunkName {

@@ -3,8 +3,8 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { getU32 } from "@sealane/wire/codec";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
+import { chunkNamed } from "../names.js";
 import { ChunkEntries } from "./chunk-entries.js";
-import { parseChunkName } from "./chunk-name.js";
 import { EarlierChunk, type Leaf } from "./earlier-chunk.js";
 import type { LedgerFile } from "./ledger-source.js";
 
@@ -24,8 +24,8 @@ export interface FinishedChunk {
 
 /** @returns undefined unless the file has the name of a committed chunk. */
 export function finishedChunk(file: LedgerFile): FinishedChunk | undefined {
-  const parsed = parseChunkName(file.name.slice(file.name.lastIndexOf("/") + 1));
-  if (typeof parsed !== "object" || !parsed.committed || parsed.last === undefined) return undefined;
+  const parsed = chunkNamed(file.name.slice(file.name.lastIndexOf("/") + 1));
+  if (!parsed?.committed || parsed.last === undefined) return undefined;
   return { name: parsed.name, first: parsed.first, last: parsed.last, file };
 }
 

@@ -20,8 +20,8 @@ import {
   POSITION_BYTES,
   PUBLIC_OFFSET,
 } from "../limits.js";
+import { openChunkName } from "../names.js";
 import { ChunkCursor, tableOffsetOf } from "./chunk-cursor.js";
-import { openChunkName } from "./chunk-name.js";
 import type { ChunkFile } from "./chunk-walk.js";
 import { entriesAfter, LeafCheck, seqnoIn, touchesLostSector, vouchedBy, withOwnLength } from "./damage-signs.js";
 import type { LedgerFile } from "./ledger-source.js";

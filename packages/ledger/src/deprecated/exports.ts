@@ -99,6 +99,12 @@ export type {
   VerifyErrorCode,
 } from "../errors.js";
 export {
+  /** @deprecated `SnapshotDirectory` names its files itself. */
+  committedSnapshotName,
+  /** @deprecated `SnapshotDirectory` names its files itself. */
+  provisionalSnapshotName,
+} from "../names.js";
+export {
   /** @deprecated Import it from `@sealane/ledger/recovery`. */
   HISTORICAL_SECRET_TABLE,
   /** @deprecated Import it from `@sealane/ledger/recovery`. */
@@ -120,12 +126,6 @@ export {
   /** @deprecated Import it from `@sealane/ledger/recovery`. */
   type ShareHolders,
 } from "../recovery.js";
-export {
-  /** @deprecated `SnapshotDirectory` names its files itself. */
-  committedSnapshotName,
-  /** @deprecated `SnapshotDirectory` names its files itself. */
-  provisionalSnapshotName,
-} from "../snapshot/snapshot-name.js";
 export {
   /** @deprecated Use `Ledger.viewHistory`. */
   ViewStarts as ViewHistory,

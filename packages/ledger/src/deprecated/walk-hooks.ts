@@ -3,7 +3,7 @@ import { equalBytes } from "@sealane/wire";
 import { SignatureChecker } from "../entry/check-signature.js";
 import { LedgerError } from "../errors.js";
 import { decodeSnapshot } from "../snapshot/decode-snapshot.js";
-import type { SnapshotFile } from "../snapshot/snapshot-name.js";
+import type { SnapshotFile } from "../snapshot/snapshot-file.js";
 import type { VerifiedSnapshot } from "../snapshot/verify-snapshot.js";
 import type { VerifyOptions } from "../verify/verification.js";
 

@@ -1,7 +1,7 @@
 /** `SnapshotDirectory` of 0.1.0 wrote and read whole files, and kept provisional ones by name. */
 import { concatBytes, type Seqno } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
-import { committedSnapshotName, provisionalSnapshotName } from "../snapshot/snapshot-name.js";
+import { committedSnapshotName, provisionalSnapshotName } from "../names.js";
 
 /** The part of `SnapshotDirectory` that these functions use. */
 interface Snapshots {

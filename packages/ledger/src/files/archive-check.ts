@@ -7,12 +7,12 @@
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import { errorCode } from "@sealane/wire";
-import { type ChunkName, parseChunkName } from "../chunks/chunk-name.js";
 import type { Leaf } from "../chunks/earlier-chunk.js";
 import { checkEarlierChunk, finishedChunk } from "../chunks/finished-chunk.js";
 import type { LedgerSource } from "../chunks/ledger-source.js";
 import { signedLeaf } from "../chunks/signed-leaf.js";
 import { LedgerError } from "../errors.js";
+import { type ChunkName, parseChunkName } from "../names.js";
 import { type Disk, guarded, unless, unlessMissing } from "./disk.js";
 import { ledgerFile } from "./ledger-file.js";
 

@@ -7,13 +7,13 @@
 import { join, resolve } from "node:path";
 import { fieldsOf, fromUtf8 } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
+import { NODE_FILES } from "../names.js";
 import { type Disk, unlessMissing } from "./disk.js";
 import { ledgerFile } from "./ledger-file.js";
 import { nodeDisk } from "./node-disk.js";
 import { handOver } from "./owner.js";
 import { writeAtomically } from "./whole-file.js";
 
-const NOTE = "archives.json";
 const NOTE_BYTES_MAX = 64 * 1024;
 
 export interface ArchiveNote {
@@ -28,8 +28,8 @@ export interface ArchiveNote {
  * @throws {LedgerError} `corrupt`, and the errors of the disk.
  */
 export async function readArchiveNote(directory: string, disk: Disk = nodeDisk): Promise<ArchiveNote> {
-  const path = join(directory, "..", NOTE);
-  const file = await ledgerFile(disk, path, NOTE).catch(unlessMissing);
+  const path = join(directory, "..", NODE_FILES.archives);
+  const file = await ledgerFile(disk, path, NODE_FILES.archives).catch(unlessMissing);
   if (file === undefined) return { last: 0, folders: [] };
   // The file may be replaced meanwhile, so its size says nothing.
   const { version, last, folders } = fieldsOf(parsed(await file.read(0, NOTE_BYTES_MAX)));
@@ -41,13 +41,13 @@ export async function readArchiveNote(directory: string, disk: Disk = nodeDisk):
 /** Does nothing unless the ledger belongs to a node. */
 export async function noteArchive(disk: Disk, directory: string, folder: string, last: number): Promise<void> {
   const above = join(directory, "..");
-  if (!(await disk.list(above).catch((): string[] => [])).includes("node.json")) return;
+  if (!(await disk.list(above).catch((): string[] => [])).includes(NODE_FILES.node)) return;
   const before = await readArchiveNote(directory, disk);
   const target = resolve(folder);
   const folders = [...before.folders.filter((other) => other !== target), target];
   const note = { version: 1, last: Math.max(last, before.last), folders };
-  await writeAtomically(join(above, NOTE), `${JSON.stringify(note, undefined, 2)}\n`, { disk });
-  if (disk === nodeDisk) await handOver(join(above, NOTE));
+  await writeAtomically(join(above, NODE_FILES.archives), `${JSON.stringify(note, undefined, 2)}\n`, { disk });
+  if (disk === nodeDisk) await handOver(join(above, NODE_FILES.archives));
 }
 
 function parsed(bytes: Uint8Array): unknown {

@@ -1,7 +1,7 @@
 /** Decides whether a directory can take the old chunks of a ledger. It changes nothing. */
 import { isCopy } from "../backup/same-entries.js";
-import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
 import { LedgerError } from "../errors.js";
+import { type ChunkName, NODE_FILES, parseChunkNames } from "../names.js";
 import { type Disk, locate, unless } from "./disk.js";
 import { ledgerFile } from "./ledger-file.js";
 
@@ -27,7 +27,7 @@ export async function checkTarget(disk: Disk, paths: ArchivePaths, moving: reado
   const there = parseChunkNames(names);
   // If two nodes archived into each other, both would remove their copy of a chunk.
   const isLedger = there.some(({ committed }) => !committed) || (await isLedgerOfNode(disk, target, list));
-  if (isLedger || names.includes("node.json")) throw unfit(`${target} belongs to a node`);
+  if (isLedger || names.includes(NODE_FILES.node)) throw unfit(`${target} belongs to a node`);
   for (const { name, first, last = first } of moving) {
     for (const other of there.filter((chunk) => chunk.first <= last && (chunk.last ?? chunk.first) >= first)) {
       // An interrupted attempt may have left a copy.
@@ -44,9 +44,12 @@ export async function checkTarget(disk: Disk, paths: ArchivePaths, moving: reado
 async function isLedgerOfNode(disk: Disk, target: string, list: (path: string) => Promise<string[]>): Promise<boolean> {
   // The directory above the target may be one that this user cannot list.
   const beside = await list(`${target}/..`).catch((): string[] => []);
-  if (!beside.includes("node.json")) return false;
+  if (!beside.includes(NODE_FILES.node)) return false;
   const [place] = await locate(disk, target);
-  const folders = [await locate(disk, `${target}/../ledger`), await locate(disk, `${target}/../snapshots`)];
+  const folders = [
+    await locate(disk, `${target}/../${NODE_FILES.ledger}`),
+    await locate(disk, `${target}/../${NODE_FILES.snapshots}`),
+  ];
   return folders.some(([folder]) => folder === place);
 }
 

@@ -9,15 +9,17 @@
  * A node may run at the same time. A note in its directory says where the chunks are, and it reads
  * them there.
  */
+
 import { join } from "node:path";
 import type { CryptoSuite } from "@sealane/crypto";
 import { errorMessage, type Seqno } from "@sealane/wire";
-import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
+import { isNoRoom } from "@sealane/wire/internal";
 import { entriesFrom } from "../chunks/chunk-walk.js";
 import { holding, type LedgerSource } from "../chunks/ledger-source.js";
 import { checkEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
+import { type ChunkName, parseChunkNames } from "../names.js";
 import { SnapshotAudit } from "../verify/snapshot-audit.js";
 import { damageIn, markUnchecked, uncheckedIn } from "./archive-check.js";
 import { noteArchive, readArchiveNote } from "./archive-note.js";
@@ -131,7 +133,7 @@ async function moveAll(
 ): Promise<ChunkName[]> {
   // A full disk has room for the note only after the first chunk has left.
   const note = () => noteArchive(disk, ledger, target, last).then(() => true);
-  const noteIfRoom = () => note().catch(unless("ENOSPC", false)).catch(unless("EDQUOT", false));
+  const noteIfRoom = () => note().catch((error: unknown) => (isNoRoom(error) ? false : Promise.reject(error)));
   let isNoted = await noteIfRoom();
   // The node may have fetched an earlier chunk meanwhile. Once the note exists, the node adds no
   // further chunk to this directory.

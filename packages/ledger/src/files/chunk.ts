@@ -4,10 +4,10 @@
  */
 
 import { tableOffsetOf } from "../chunks/chunk-cursor.js";
-import { type ChunkName, committedChunkName, openChunkName } from "../chunks/chunk-name.js";
 import { Positions } from "../chunks/positions.js";
 import { assert, LedgerError } from "../errors.js";
 import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
+import { type ChunkName, committedChunkName, openChunkName } from "../names.js";
 import { type Disk, type DiskFile, withFile } from "./disk.js";
 
 /** Shared by all chunks of a directory. */

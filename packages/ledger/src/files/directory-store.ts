@@ -1,10 +1,11 @@
 /** A directory as a store of files. It is made by the first write. */
 import { rm } from "node:fs/promises";
-import { dirname } from "node:path";
+import { basename, dirname } from "node:path";
 import { errorCode } from "@sealane/wire";
 import { backupPlace, type FileStore } from "../backup/file-store.js";
 import type { BackupPlace } from "../backup/place.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
+import { isCommittedName } from "../names.js";
 import { type Disk, locate, unless, unlessMissing } from "./disk.js";
 import { ledgerFile } from "./ledger-file.js";
 import { nodeDisk } from "./node-disk.js";
@@ -65,7 +66,9 @@ async function listOnce(disk: Disk, directory: string, prefixes: readonly string
     const found = await disk.list(`${directory}/${folder}`.replace(/\/$/, ""), true).catch(unless("ENOENT", []));
     const names = found.flatMap((each) => (each.includes("/") ? [] : `${folder}${each}`));
     // Opening thousands of files takes long, so those that may go soon are opened first.
-    for (const name of names.sort((a, b) => Number(a.endsWith(".committed")) - Number(b.endsWith(".committed"))))
+    for (const name of names.sort(
+      (a, b) => Number(isCommittedName(basename(a))) - Number(isCommittedName(basename(b))),
+    ))
       if (isListed(name, prefixes)) files.push(await ledgerFile(disk, `${directory}/${name}`, name));
   }
   return files;

@@ -11,12 +11,12 @@ import { basename, join } from "node:path";
 import { performance } from "node:perf_hooks";
 import { setTimeout } from "node:timers";
 import { errorCode } from "@sealane/wire";
-import { type ChunkName, parseChunkName } from "../chunks/chunk-name.js";
 import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { scanTail } from "../chunks/scan.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES } from "../limits.js";
+import { chunkNamed, NODE_FILES, PREFIX } from "../names.js";
 import { readArchiveNote } from "./archive-note.js";
 import { type Disk, type DiskFile, unlessMissing, withFile } from "./disk.js";
 import type { LocalDisk } from "./node-disk.js";
@@ -64,7 +64,7 @@ export async function liveChunks(disk: Disk, directory: string, clock = systemCl
  */
 async function listNames(disk: Disk, directory: string): Promise<string[]> {
   const twice = async (): Promise<string[]> =>
-    [...(await disk.list(directory)), ...(await disk.list(directory))].filter((name) => name.startsWith("ledger_"));
+    [...(await disk.list(directory)), ...(await disk.list(directory))].filter((name) => name.startsWith(PREFIX.chunk));
   const firstOf = (name: string): number => chunkNamed(name)?.first ?? 0;
   const early = await twice();
   const firsts = early.map(firstOf).filter((first) => first > 0);
@@ -121,7 +121,7 @@ class MovingFile {
   /** A node keeps the file `occupant` beside its ledger while it runs. */
   async #hasNode(): Promise<boolean> {
     // The directory above may be one that this user cannot list.
-    return (await this.#disk.list(join(this.#directory, "..")).catch((): string[] => [])).includes("occupant");
+    return (await this.#disk.list(join(this.#directory, "..")).catch((): string[] => [])).includes(NODE_FILES.occupant);
   }
 
   #look(): Promise<LedgerFile> {
@@ -180,9 +180,4 @@ async function endsInWrite(file: LedgerFile): Promise<boolean> {
     if (error instanceof LedgerError) return true; // A rollback has cut the file meanwhile.
     throw error;
   }
-}
-
-function chunkNamed(name: string): ChunkName | undefined {
-  const parsed = parseChunkName(name);
-  return typeof parsed === "object" ? parsed : undefined;
 }

@@ -4,7 +4,7 @@
  */
 import { errorCode } from "@sealane/wire";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
-import { parseSnapshotName } from "../snapshot/snapshot-name.js";
+import { isCommittedName, PREFIX, parseSnapshotName } from "../names.js";
 import type { Disk, DiskFile } from "./disk.js";
 import { fileAt } from "./ledger-file.js";
 
@@ -22,11 +22,11 @@ export function liveSnapshots(disk: Disk, directory: string): LedgerSource {
       const path = `${directory}/${name}`;
       const opened = await disk.open(path, "read").catch(async (error: unknown) => {
         // A name that stays, but cannot be opened, is a link that leads nowhere.
-        if (errorCode(error) !== "ENOENT" || (isCommitted(name) && (await disk.list(directory)).includes(name)))
+        if (errorCode(error) !== "ENOENT" || (isCommittedName(name) && (await disk.list(directory)).includes(name)))
           throw error;
       });
       if (opened === undefined) return undefined;
-      if (held.length >= heldMax || !isCommitted(name)) {
+      if (held.length >= heldMax || !isCommittedName(name)) {
         try {
           return fileAt(disk, path, name, await opened.size());
         } finally {
@@ -41,14 +41,14 @@ export function liveSnapshots(disk: Disk, directory: string): LedgerSource {
 
     try {
       for (let listings = 1; ; listings++) {
-        const names = (await disk.list(directory)).filter((name) => name.startsWith("snapshot_"));
+        const names = (await disk.list(directory)).filter((name) => name.startsWith(PREFIX.snapshot));
         const files: LedgerFile[] = [];
         // The node removes the oldest one first.
         for (const name of names.sort((a, b) => seqnoOf(a) - seqnoOf(b))) {
           const file = await describe(name);
           if (file !== undefined) files.push(file);
         }
-        const areAllGone = names.some(isCommitted) && !files.some(({ name }) => isCommitted(name));
+        const areAllGone = names.some(isCommittedName) && !files.some(({ name }) => isCommittedName(name));
         if (!areAllGone || listings === LISTINGS_MAX) return await use(files);
       }
     } finally {
@@ -61,10 +61,6 @@ export function liveSnapshots(disk: Disk, directory: string): LedgerSource {
     files: () => withFiles(0, async (files) => files),
     hold: (use) => withFiles(HELD_FILES_MAX, use),
   };
-}
-
-function isCommitted(name: string): boolean {
-  return parseSnapshotName(name)?.committed === true;
 }
 
 function seqnoOf(name: string): number {

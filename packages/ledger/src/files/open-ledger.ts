@@ -5,7 +5,6 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import { type Seqno, seqno } from "@sealane/wire";
 import { tableOffsetOf } from "../chunks/chunk-cursor.js";
-import { type ChunkName, parseChunkNames } from "../chunks/chunk-name.js";
 import type { ChunkFile } from "../chunks/chunk-walk.js";
 import { vouchedBy } from "../chunks/damage-signs.js";
 import {
@@ -17,6 +16,7 @@ import {
   scanTail,
 } from "../chunks/scan.js";
 import { LedgerError } from "../errors.js";
+import { type ChunkName, parseChunkNames } from "../names.js";
 import { Chunk, type ChunkContext, lastInFinished, UNMEASURED } from "./chunk.js";
 import { type Disk, guarded, withFile } from "./disk.js";
 import { FileLedger, QUEUE_BYTES_MAX_DEFAULT } from "./file-ledger.js";

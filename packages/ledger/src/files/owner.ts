@@ -9,9 +9,10 @@ import { access, lchown, lstat, readdir, stat, unlink, writeFile } from "node:fs
 import { dirname, join, resolve } from "node:path";
 import { errorCode } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
+import { NODE_FILES } from "../names.js";
 
 /** A node, a publisher and a witness each make theirs with the mode 0600. */
-const KEY_FILES = ["node.private.json", "log.private.key", "witness.private.key"];
+const KEY_FILES = [NODE_FILES.keys, "log.private.key", "witness.private.key"];
 const WRITABLE_FOR_OTHERS = 0o022;
 const warned = new Set<string>();
 

@@ -1,7 +1,7 @@
 /** Cuts a ledger where the scan says that its intact entries end (docs/spec/ledger.md §1.8). */
-import { keptChunkName } from "../chunks/chunk-name.js";
 import type { ChunkFile } from "../chunks/chunk-walk.js";
 import { mayLackEntries, type ScannedTail } from "../chunks/scan.js";
+import { freeIgnoredName, ignoredName } from "../names.js";
 import { Chunk, type ChunkContext } from "./chunk.js";
 import { piecesOf, replaceFile } from "./replace-file.js";
 
@@ -31,12 +31,8 @@ export function planRepair(
   });
   const isKept = keeps && mayLackEntries(scan.end);
 
-  async function freePath(name: string): Promise<string> {
-    const taken = new Set(await disk.list(directory));
-    let number = 1;
-    while (taken.has(keptChunkName(name, number))) number++;
-    return `${directory}/${keptChunkName(name, number)}`;
-  }
+  const freePath = async (name: string): Promise<string> =>
+    `${directory}/${freeIgnoredName(name, await disk.list(directory))}`;
 
   async function run(): Promise<string[]> {
     const kept: string[] = [];
@@ -52,7 +48,7 @@ export function planRepair(
     const { name, file, end } = torn;
     if (isKept && end < file.size) {
       const path = await freePath(name);
-      await replaceFile(disk, path, piecesOf(file), { draft: `${directory}/${keptChunkName(name, "draft")}` });
+      await replaceFile(disk, path, piecesOf(file), { draft: `${directory}/${ignoredName(name, "draft")}` });
       await disk.syncDirectory(directory);
       kept.unshift(path);
     }

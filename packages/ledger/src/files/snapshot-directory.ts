@@ -11,16 +11,18 @@ import { commitProvisional, readWhole, storeWhole } from "../deprecated/whole-fi
 import { LedgerError } from "../errors.js";
 import {
   committedSnapshotName,
+  PREFIX,
   parseSnapshotName,
   provisionalSnapshotName,
+  SNAPSHOT_DRAFT_SUFFIX,
   type SnapshotName,
-} from "../snapshot/snapshot-name.js";
+  snapshotDraftName,
+} from "../names.js";
 import type { Disk, DiskFile } from "./disk.js";
 import { guarded, unless, withFile } from "./disk.js";
 import { nodeDisk } from "./node-disk.js";
 import { writeAtomically } from "./whole-file.js";
 
-const TEMPORARY_SUFFIX = ".part";
 /**
  * A growing file is synced each time it has this many new bytes. One sync of gigabytes would delay
  * the syncs of the ledger.
@@ -57,7 +59,7 @@ export class SnapshotDirectory {
     return guarded("open the snapshots", async () => {
       await disk.makeDirectory(directory);
       const parts = (await disk.list(directory)).filter(
-        (name) => name.startsWith("snapshot_") && name.endsWith(TEMPORARY_SUFFIX),
+        (name) => name.startsWith(PREFIX.snapshot) && name.endsWith(SNAPSHOT_DRAFT_SUFFIX),
       );
       for (const name of parts) await disk.remove(`${directory}/${name}`);
       return new SnapshotDirectory(directory, disk);
@@ -90,7 +92,7 @@ export class SnapshotDirectory {
    */
   async create(at: Seqno): Promise<GrowingSnapshot> {
     return guarded(`write the snapshot at ${at}`, async () => {
-      const name = `snapshot_${at}${TEMPORARY_SUFFIX}`;
+      const name = snapshotDraftName(at);
       const path = `${this.#directory}/${name}`;
       if ((await this.#disk.list(this.#directory)).includes(name)) await this.#disk.remove(path);
       return new GrowingSnapshot(this.#disk, this.#directory, at, await this.#disk.open(path, "create"));
@@ -195,7 +197,7 @@ export class SnapshotDirectory {
     evidenceSeqno: Seqno,
   ): Promise<void> {
     const path = `${this.#directory}/${provisionalSnapshotName(at, evidenceSeqno)}`;
-    const options = { disk: this.#disk, draft: `${path}${TEMPORARY_SUFFIX}` };
+    const options = { disk: this.#disk, draft: `${path}${SNAPSHOT_DRAFT_SUFFIX}` };
     return guarded("write a snapshot", () => writeAtomically(path, bytes, options));
   }
 
@@ -323,7 +325,7 @@ export class GrowingSnapshot implements Pick<LedgerFile, "size" | "read"> {
   }
 
   get #path(): string {
-    return `${this.#directory}/snapshot_${this.seqno}${TEMPORARY_SUFFIX}`;
+    return `${this.#directory}/${snapshotDraftName(this.seqno)}`;
   }
 
   async #sync(): Promise<void> {

@@ -1,5 +1,6 @@
 /** Writes a whole file durably, by default on the local disk. */
 import { basename, dirname } from "node:path";
+import { PREFIX } from "../names.js";
 import type { Disk } from "./disk.js";
 import { nodeDisk } from "./node-disk.js";
 import { type Piece, replaceFile } from "./replace-file.js";
@@ -35,5 +36,5 @@ export async function writeAtomically(
 
 function draftOf(path: string): string {
   const name = basename(path);
-  return `${path.slice(0, -name.length)}part-${name}`;
+  return `${path.slice(0, -name.length)}${PREFIX.draft}${name}`;
 }

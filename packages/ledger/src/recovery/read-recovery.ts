@@ -11,7 +11,7 @@ import { decodeEntry } from "../entry/decode-entry.js";
 import { valueIn } from "../entry/order.js";
 import { LedgerError } from "../errors.js";
 import { readSnapshot } from "../snapshot/decode-snapshot.js";
-import { committedSnapshots } from "../snapshot/snapshot-name.js";
+import { committedSnapshots } from "../snapshot/snapshot-file.js";
 import type { RecoveryRecords } from "./recover-secrets.js";
 import {
   decodeHistoricalSecret,

@@ -14,9 +14,9 @@ import { equalBytes, type TxId } from "@sealane/wire";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { SNAPSHOT_BYTES_MAX } from "../limits.js";
+import type { SnapshotName } from "../names.js";
 import { type DecodedSnapshot, readSnapshot, type SnapshotBytes, type TakeState } from "./decode-snapshot.js";
 import { type LedgerBase, snapshotBase } from "./snapshot-base.js";
-import type { SnapshotName } from "./snapshot-name.js";
 
 export interface VerifySnapshotOptions {
   readonly suite: CryptoSuite;

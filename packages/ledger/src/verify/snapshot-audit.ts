@@ -15,7 +15,7 @@ import { LedgerError } from "../errors.js";
 import { readSnapshot, type TakeState } from "../snapshot/decode-snapshot.js";
 import type { SnapshotMap } from "../snapshot/layout.js";
 import { isEvidenceOf, SNAPSHOT_EVIDENCE_TABLE } from "../snapshot/snapshot-evidence.js";
-import { committedSnapshots, type SnapshotFile } from "../snapshot/snapshot-name.js";
+import { committedSnapshots, type SnapshotFile } from "../snapshot/snapshot-file.js";
 import { takeNothing, type VerifiedSnapshot, verifySnapshotFile } from "../snapshot/verify-snapshot.js";
 
 interface AuditOptions {

@@ -6,6 +6,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { parseAddress } from "@sealane/wire";
 import { type TestUser, userWithKey } from "../core/index.js";
 import { DataDir } from "./directory/data-dir.js";
@@ -86,7 +87,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
     for (const index of unused) addresses.set(index, { node: next(), api: next() });
     const first = await start(0, { type: "new", ...(curve && { curve }) });
     const { apiUrl: url, serviceCertificate = "" } = first; // A node that has founded a service knows it.
-    const memberKey = await readFile(join(dir, "node0", "member0.private.pem"), "utf8");
+    const memberKey = await readFile(join(dir, "node0", NODE_FILES.memberKey), "utf8");
     const others = Array.from({ length: count - 1 }, (_, index) =>
       start(index + 1, { type: "join", url, serviceCertificate }),
     );

@@ -1,9 +1,9 @@
 /** Finds out whether a node can still store anything. It may not have noticed that yet. */
+
 import { join } from "node:path";
 import type { DataDir } from "@sealane/node/internal";
-import { errorCode, hex } from "@sealane/wire";
-
-const NO_ROOM = ["ENOSPC", "EDQUOT"];
+import { hex } from "@sealane/wire";
+import { isNoRoom } from "@sealane/wire/internal";
 
 /** @param mayWrite - Tries a file too, because only a write shows a quota. */
 export async function isDiskFull(dataDir: DataDir, mayWrite: boolean): Promise<boolean> {
@@ -18,7 +18,7 @@ export async function isDiskFull(dataDir: DataDir, mayWrite: boolean): Promise<b
     return false;
   } catch (error) {
     // A backup needs no right to write there.
-    return NO_ROOM.includes(errorCode(error) ?? "") || lacksInodes(dataDir);
+    return isNoRoom(error) || lacksInodes(dataDir);
   }
 }
 

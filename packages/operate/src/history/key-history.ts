@@ -6,6 +6,7 @@ import { parseCertificate, pemDecode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { type DecodedEntry, LedgerError, LedgerSecrets, verifiedEntries } from "@sealane/ledger";
 import { CALLER_TABLE, contentOf, FORMER_SERVICES_TABLE, timeOf } from "@sealane/ledger/append";
+import { chunkNamed } from "@sealane/ledger/names/internal";
 import { decoded, decodedJson } from "@sealane/verify/parts";
 import {
   type CodecForm,
@@ -33,7 +34,6 @@ const RECORDS = "records";
 /** The changes wait in memory until the ledger is verified. Each counts with 256 bytes more. */
 const KEPT_BYTES_MAX = 128 * 1_048_576;
 const CHANGE_BYTES = 256;
-const CHUNK_NAME = /^ledger_([1-9]\d*)(?:-(\d+)(\.committed)?)?$/;
 
 export interface LedgerHistoryOptions {
   /** A backup, the directory of a node, or a directory of chunks. */
@@ -178,9 +178,9 @@ async function open({ ledger, secrets, serviceCertificate, isCommitted, signal }
   let first = Number.POSITIVE_INFINITY;
   let committed = isCommitted === true ? Number.MAX_SAFE_INTEGER : known;
   for (const { name } of files) {
-    const [, begins, ends, isSealed] = CHUNK_NAME.exec(name) ?? [];
-    if (begins !== undefined) first = Math.min(first, Number(begins));
-    if (isSealed !== undefined) committed = Math.max(committed, Number(ends));
+    const chunk = chunkNamed(name);
+    first = Math.min(first, chunk?.first ?? first);
+    if (chunk?.committed) committed = Math.max(committed, chunk.last ?? 0);
   }
   if (first > from && Number.isFinite(first))
     throw new LedgerError("gap", `the ledger starts with entry ${first}, so the changes before it would be missing`);

@@ -16,6 +16,7 @@ import {
 } from "@sealane/ledger";
 import { missingFromArchives } from "@sealane/ledger/files";
 import { lastCheckpoint } from "@sealane/ledger/internal";
+import { NODE_FILES, PREFIX } from "@sealane/ledger/names/internal";
 import { storedState } from "@sealane/node/files/internal";
 import { errorCode } from "@sealane/wire";
 import { requireOptions } from "../errors.js";
@@ -81,13 +82,16 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   requireOptions(options, ["ledger"], ["serviceCertificate", "secrets", "receipts", "verifyQuote", "signal"]);
   const files = await openLedgerFiles(options.ledger);
   const { ledger: directory } = files.directories;
-  const checkpointed = lastCheckpoint(await (await openOwnStore(await wholeOf(options.ledger))).list(["checkpoint_"]));
+  const checkpointed = lastCheckpoint(
+    await (await openOwnStore(await wholeOf(options.ledger))).list([PREFIX.checkpoint]),
+  );
   for (let attempt = 1; ; attempt++) {
     // A node that runs notes a commit after it has written the entries. So this comes first.
     const state = await stateBeside(directory);
     const committed = Math.max(state?.commitSeqno ?? 0, checkpointed);
     const noted = Math.max(committed, state?.durable?.seqno ?? 0, state?.gap?.had.seqno ?? 0);
-    const mayRepeat = attempt < ATTEMPTS_MAX && committed > 0 && existsSync(join(directory ?? "", "..", "occupant"));
+    const mayRepeat =
+      attempt < ATTEMPTS_MAX && committed > 0 && existsSync(join(directory ?? "", "..", NODE_FILES.occupant));
     try {
       const result = await checkOnce(files, noted, options);
       const firstBad = "at" in result ? result.at.seqno : (result.lostEnd?.first ?? 0);
@@ -142,6 +146,6 @@ async function checkOnce(files: LedgerFiles, noted: number, options: CheckLedger
 
 /** @returns undefined unless the ledger is that of a node, and its `state.json` can be read. */
 async function stateBeside(ledger: string | undefined): ReturnType<typeof storedState> {
-  if (ledger === undefined || basename(resolve(ledger)) !== "ledger") return undefined;
+  if (ledger === undefined || basename(resolve(ledger)) !== NODE_FILES.ledger) return undefined;
   return storedState(join(ledger, "..")).catch(() => undefined); // A ledger is valid without that file.
 }

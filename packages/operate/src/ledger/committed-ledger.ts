@@ -1,6 +1,7 @@
 /** Opens a ledger without its service, and finds out how far it is committed. */
 import { join } from "node:path";
 import type { LedgerSource } from "@sealane/ledger";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { storedState } from "@sealane/node/files/internal";
 import { OperateError } from "../errors.js";
 import { stoppable } from "../stoppable.js";
@@ -23,8 +24,8 @@ export async function notedByNode(directory: string): Promise<number> {
   try {
     return (await storedState(directory))?.commitSeqno ?? 0;
   } catch (cause) {
-    const path = join(directory, "state.json");
-    const advice = `Name the folder "${join(directory, "ledger")}" instead`;
+    const path = join(directory, NODE_FILES.state);
+    const advice = `Name the folder "${join(directory, NODE_FILES.ledger)}" instead`;
     throw new OperateError("bad-state", `"${path}" cannot be read. ${advice}`, { cause });
   }
 }

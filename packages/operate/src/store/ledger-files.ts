@@ -3,12 +3,10 @@ import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
 import type { LedgerSource } from "@sealane/ledger";
 import { isDirectory, ledgerDirectory, ledgerWithArchives, snapshotDirectory } from "@sealane/ledger/files";
+import { checkpointName, chunkNamed, NODE_FILES, PREFIX } from "@sealane/ledger/names/internal";
 import { OperateError } from "../errors.js";
 import { backupIn } from "./backup-in.js";
 import { openOwnStore } from "./open-store.js";
-
-/** The names of chunks (docs/spec/ledger.md §1.1). */
-const CHUNK_NAME = /^ledger_[1-9][0-9]{0,15}(-[0-9]+(\.committed)?)?$/;
 
 export interface LedgerFiles {
   readonly ledger: LedgerSource;
@@ -28,14 +26,17 @@ export async function openLedgerFiles(given: string): Promise<LedgerFiles> {
   const backup = isBucket || (await isDirectory(location)) ? await backupIn(await openOwnStore(location)) : undefined;
   if (isBucket && backup !== undefined) return { ...backup, directories: {} };
   if (!(await isDirectory(location))) throw new OperateError("no-ledger", `"${location}" is not a directory`);
-  const ledger = (await hasChunks(location)) ? location : join(location, "ledger");
-  const snapshots = await firstDirectory(join(location, "snapshots"), join(ledger, "..", "snapshots"));
+  const ledger = (await hasChunks(location)) ? location : join(location, NODE_FILES.ledger);
+  const snapshots = await firstDirectory(
+    join(location, NODE_FILES.snapshots),
+    join(ledger, "..", NODE_FILES.snapshots),
+  );
   const directories = { ledger, snapshots };
   if (backup !== undefined) return { ...backup, directories };
   if (!(await hasChunks(ledger)))
     throw new OperateError("no-ledger", `"${location}" does not hold a ledger: it has no file ledger_…`);
   return {
-    ledger: basename(resolve(ledger)) === "ledger" ? ledgerWithArchives(ledger) : ledgerDirectory(ledger),
+    ledger: basename(resolve(ledger)) === NODE_FILES.ledger ? ledgerWithArchives(ledger) : ledgerDirectory(ledger),
     ...(snapshots && { snapshots: snapshotDirectory(snapshots) }),
     directories,
   };
@@ -43,16 +44,16 @@ export async function openLedgerFiles(given: string): Promise<LedgerFiles> {
 
 /** As a mere directory of chunks, the folder `ledger` of a backup would lack its tail. */
 export async function wholeOf(location: string): Promise<string> {
-  if (location.startsWith("s3:") || basename(resolve(location)) !== "ledger" || !(await isDirectory(location)))
+  if (location.startsWith("s3:") || basename(resolve(location)) !== NODE_FILES.ledger || !(await isDirectory(location)))
     return location;
   const above = join(location, "..");
   const has = async (path: string, start: string): Promise<boolean> =>
     (await readdir(path).catch(() => [])).some((name) => name.startsWith(start));
-  return (await has(location, "tail_")) || (await has(above, "checkpoint_0.json")) ? above : location;
+  return (await has(location, PREFIX.tail)) || (await has(above, checkpointName(0))) ? above : location;
 }
 
 async function hasChunks(path: string): Promise<boolean> {
-  return (await isDirectory(path)) && (await ledgerDirectory(path).files()).some(({ name }) => CHUNK_NAME.test(name));
+  return (await isDirectory(path)) && (await ledgerDirectory(path).files()).some(({ name }) => chunkNamed(name));
 }
 
 async function firstDirectory(...paths: string[]): Promise<string | undefined> {

@@ -64,6 +64,7 @@ const APP_WORKSPACE = [
   "@sealane/ledger/recovery",
   "@sealane/ledger/snapshot",
   "@sealane/ledger/files",
+  "@sealane/ledger/names",
   "@sealane/ledger/receipt",
   "@sealane/node",
   ...VERIFY,
@@ -123,7 +124,14 @@ const demo: Part = {
 /** It loads no node, so that a command that only reads files starts soon. */
 const store: Part = {
   entry: "src/store.ts",
-  workspace: ["@sealane/ledger", "@sealane/ledger/backup", "@sealane/ledger/files", "@sealane/ledger/witness", ...WIRE],
+  workspace: [
+    "@sealane/ledger",
+    "@sealane/ledger/backup",
+    "@sealane/ledger/files",
+    "@sealane/ledger/names",
+    "@sealane/ledger/witness",
+    ...WIRE,
+  ],
   npm: [
     "@aws-sdk/client-s3",
     "@aws-sdk/lib-storage",
@@ -189,6 +197,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     { ...ledger, entry: "src/backup.ts" },
     { ...ledger, entry: "src/witness.ts" },
     { ...ledger, entry: "src/testing.ts" },
+    { ...ledger, entry: "src/names.ts" },
     beside(ledger, "src/files.ts", { node: "all" }),
     beside(ledger, "src/files-internal.ts", { node: "all" }),
   ],
@@ -208,6 +217,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/crypto/ml-kem",
         "@sealane/crypto/native",
         "@sealane/ledger/files",
+        "@sealane/ledger/names",
         "@sealane/ledger/receipt",
         "@sealane/transport",
         "@sealane/transport/tcp",

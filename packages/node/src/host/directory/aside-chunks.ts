@@ -8,17 +8,14 @@
 import { join } from "node:path";
 import { type FinishedChunk, finishedChunk } from "@sealane/ledger/backup";
 import { ledgerFile, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { ASIDE_SUFFIX, asideMarkName, chunkNamed, parseAsideMark } from "@sealane/ledger/names/internal";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import type { DataDir } from "./data-dir.js";
-
-const SUFFIX = ".aside.ignored";
-const Chunk = /^ledger_([0-9]+)(-[0-9]+)?(\.committed)?$/;
-const Mark = /^aside_([0-9]+)\.ignored$/;
 
 /** Sets all chunks aside, so that the node resumes from this snapshot. It must be durable. */
 export async function setChunksAside(dataDir: DataDir, snapshot: number): Promise<void> {
   await dataDir.checkLately();
-  await writeAtomically(join(dataDir.ledgerPath, `aside_${snapshot}.ignored`), [], { disk: dataDir.disk });
+  await writeAtomically(join(dataDir.ledgerPath, asideMarkName(snapshot)), [], { disk: dataDir.disk });
   await finishSettingAside(dataDir);
 }
 
@@ -29,15 +26,16 @@ export async function setChunksAside(dataDir: DataDir, snapshot: number): Promis
 export async function finishSettingAside(dataDir: DataDir): Promise<void> {
   const { disk, ledgerPath } = dataDir;
   const names = await dataDir.names("ledger");
-  for (const mark of names.filter((name) => Mark.test(name))) {
-    const at = Number(Mark.exec(mark)?.[1]);
+  for (const mark of names) {
+    const at = parseAsideMark(mark);
+    if (at === undefined) continue;
     const snapshots = (await dataDir.names("snapshots")).map(parseSnapshotName);
     // A snapshot ends a chunk, so no entry after it is in these files.
     const isCovered = snapshots.some((name) => name?.committed === true && name.seqno === at);
     const chunks = names.filter((name) => isCovered && firstOf(name) <= at).sort((a, b) => firstOf(a) - firstOf(b));
     for (const name of chunks) {
       await dataDir.checkLately();
-      await disk.rename(join(ledgerPath, name), join(ledgerPath, name + SUFFIX)).catch(unlessMissing);
+      await disk.rename(join(ledgerPath, name), join(ledgerPath, name + ASIDE_SUFFIX)).catch(unlessMissing);
     }
     await disk.syncDirectory(ledgerPath);
     await disk.remove(join(ledgerPath, mark));
@@ -55,7 +53,7 @@ export class AsideChunks {
 
   constructor(dataDir: DataDir) {
     this.#dataDir = dataDir;
-    this.location = join(dataDir.ledgerPath, `*${SUFFIX}`);
+    this.location = join(dataDir.ledgerPath, `*${ASIDE_SUFFIX}`);
   }
 
   get isEmpty(): boolean {
@@ -108,8 +106,8 @@ export class AsideChunks {
   }
 
   async #find(): Promise<void> {
-    const aside = (await this.#dataDir.names("ledger")).filter((name) => name.endsWith(SUFFIX));
-    const names = aside.map((name) => name.slice(0, -SUFFIX.length)).filter((name) => Chunk.test(name));
+    const aside = (await this.#dataDir.names("ledger")).filter((name) => name.endsWith(ASIDE_SUFFIX));
+    const names = aside.map((name) => name.slice(0, -ASIDE_SUFFIX.length)).filter(chunkNamed);
     const files = [];
     for (const name of names.sort((a, b) => firstOf(a) - firstOf(b)))
       files.push({ name, chunk: finishedChunk(await ledgerFile(this.#dataDir.disk, this.#pathOf(name), name)) });
@@ -117,11 +115,11 @@ export class AsideChunks {
   }
 
   #pathOf(name: string): string {
-    return join(this.#dataDir.ledgerPath, name + SUFFIX);
+    return join(this.#dataDir.ledgerPath, name + ASIDE_SUFFIX);
   }
 }
 
 /** NaN unless this is the name of a chunk. */
 function firstOf(name: string): number {
-  return Number(Chunk.exec(name)?.[1]);
+  return chunkNamed(name)?.first ?? Number.NaN;
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type BackupSource, lastWritten } from "@sealane/ledger/backup";
 import { type LocalDisk, nodeDisk, snapshotDirectory } from "@sealane/ledger/files";
 import { handOver, liveChunks, liveWithArchives } from "@sealane/ledger/files/internal";
+import { isCommittedName, NODE_FILES } from "@sealane/ledger/names/internal";
 import { errorCode, type Seqno, utf8 } from "@sealane/wire";
 import { pause } from "../shared/clock.js";
 import { DataDir } from "./data-dir.js";
@@ -64,7 +65,7 @@ async function notedCommit(dataDir: DataDir, written: number): Promise<Seqno> {
 
 /** When the chunks that are not committed last changed. A chunk that is gone was just renamed. */
 async function lastChangeMs({ ledgerPath, environment: { disk, clock } }: DataDir): Promise<number> {
-  const names = (await disk.list(ledgerPath).catch(() => [])).filter((name) => !name.endsWith(".committed"));
+  const names = (await disk.list(ledgerPath).catch(() => [])).filter((name) => !isCommittedName(name));
   const changedMs = (name: string) =>
     disk.status(join(ledgerPath, name)).then(
       ({ mtimeMs }) => mtimeMs,
@@ -72,8 +73,6 @@ async function lastChangeMs({ ledgerPath, environment: { disk, clock } }: DataDi
     );
   return Math.max(0, ...(await Promise.all(names.map(changedMs))));
 }
-
-const BACKED_UP = "backed-up";
 
 /**
  * Notes that the node was backed up now, so that its metrics can say when. It never fails, because
@@ -92,7 +91,7 @@ export async function noteBackupIn(
   onFailed?: (error: unknown) => void,
 ): Promise<void> {
   const { disk, isShared } = dataDir.environment;
-  const path = join(dataDir.path, BACKED_UP);
+  const path = join(dataDir.path, NODE_FILES.backedUp);
   try {
     // The note is written in place, because a backup may have the right to this one file alone.
     const file = await disk.open(path, "create").catch((error: unknown) => {
@@ -114,11 +113,11 @@ export async function noteBackupIn(
  * @returns when the node was last backed up. Undefined if no backup left a note.
  */
 export async function lastBackup(path: string, disk: LocalDisk = nodeDisk): Promise<Date | undefined> {
-  return (await disk.status(join(path, BACKED_UP)).catch(() => undefined))?.mtime;
+  return (await disk.status(join(path, NODE_FILES.backedUp)).catch(() => undefined))?.mtime;
 }
 
 /** @returns the last entry of the node's newest backup. The note of release 0.3.0 lacks it. */
 export async function backedUpSeqno(path: string, disk: LocalDisk = nodeDisk): Promise<number | undefined> {
-  const note = (await readSmallFile(disk, join(path, BACKED_UP)).catch(() => undefined)) ?? "";
+  const note = (await readSmallFile(disk, join(path, NODE_FILES.backedUp)).catch(() => undefined)) ?? "";
   return /^\d{1,15}$/.test(note) ? Number(note) : undefined;
 }

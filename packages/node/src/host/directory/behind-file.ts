@@ -11,14 +11,11 @@
  */
 import { join } from "node:path";
 import { type Disk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { errorCode } from "@sealane/wire";
 import { shape } from "@sealane/wire/internal";
 import { NodeError } from "../shared/errors.js";
 import { cannotUse, type SmallFiles } from "./small-files.js";
-
-const NOTE = "behind.json";
-const VALID = "behind.valid";
-const KEPT = "behind.kept";
 
 const Committed = shape.knownFields({ view: shape.number, seqno: shape.number });
 /** What the primary of a view has committed. */
@@ -47,16 +44,16 @@ export class BehindFile {
    */
   async open(): Promise<void> {
     const names = await this.#files.names();
-    const isFirst = !names.includes(NOTE) && !names.includes(KEPT);
-    const note = isFirst ? NOT_BEHIND : await this.#files.readJson(NOTE, Committed).catch(() => undefined);
+    const isFirst = !names.includes(NODE_FILES.behind) && !names.includes(NODE_FILES.behindKept);
+    const note = isFirst ? NOT_BEHIND : await this.#files.readJson(NODE_FILES.behind, Committed).catch(() => undefined);
     try {
       // In this order, a first start that is interrupted leaves no note that seems lost.
-      if (isFirst) await this.#mark(VALID).then(() => this.#replace(NOT_BEHIND));
-      await this.#mark(KEPT);
+      if (isFirst) await this.#mark(NODE_FILES.behindValid).then(() => this.#replace(NOT_BEHIND));
+      await this.#mark(NODE_FILES.behindKept);
     } catch (cause) {
-      throw cannotUse(join(this.#directory, NOTE), "written", cause);
+      throw cannotUse(join(this.#directory, NODE_FILES.behind), "written", cause);
     }
-    this.state = note !== undefined && (isFirst || names.includes(VALID)) ? "written" : "lost";
+    this.state = note !== undefined && (isFirst || names.includes(NODE_FILES.behindValid)) ? "written" : "lost";
   }
 
   /**
@@ -68,11 +65,17 @@ export class BehindFile {
     const names = (): Promise<string[]> => this.#files.names().catch(() => []);
     const before = await names();
     try {
-      const note = await this.#files.readJson(NOTE, Committed);
-      return { ...note, isCurrent: before.includes(VALID) && (await names()).includes(VALID) };
+      const note = await this.#files.readJson(NODE_FILES.behind, Committed);
+      return {
+        ...note,
+        isCurrent: before.includes(NODE_FILES.behindValid) && (await names()).includes(NODE_FILES.behindValid),
+      };
     } catch (error) {
       // An embedded ledger has no note, and neither has a node of an earlier release.
-      return { ...NOT_BEHIND, isCurrent: errorCode(error) === "data-dir-empty" && !before.includes(KEPT) };
+      return {
+        ...NOT_BEHIND,
+        isCurrent: errorCode(error) === "data-dir-empty" && !before.includes(NODE_FILES.behindKept),
+      };
     }
   }
 
@@ -81,13 +84,13 @@ export class BehindFile {
     try {
       await this.#checkOwner();
       await this.#replace(committed);
-      await this.#mark(VALID);
+      await this.#mark(NODE_FILES.behindValid);
       this.state = "written";
     } catch (cause) {
       // In a directory that another node has taken, the files belong to that node.
       if (cause instanceof NodeError) throw cause;
       this.state = "lost";
-      await this.#disk.remove(join(this.#directory, VALID)).catch(unlessMissing);
+      await this.#disk.remove(join(this.#directory, NODE_FILES.behindValid)).catch(unlessMissing);
       throw cause;
     }
   }
@@ -99,6 +102,6 @@ export class BehindFile {
 
   #replace(committed: Committed): Promise<void> {
     const text = `${JSON.stringify({ version: 1, ...committed })}\n`;
-    return writeAtomically(join(this.#directory, NOTE), text, { disk: this.#disk });
+    return writeAtomically(join(this.#directory, NODE_FILES.behind), text, { disk: this.#disk });
   }
 }

@@ -26,6 +26,7 @@ import { performance } from "node:perf_hooks";
 import { clearInterval, setInterval } from "node:timers";
 import { setTimeout as delay } from "node:timers/promises";
 import { type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { errorCode } from "@sealane/wire";
 import { timeOfDayMs } from "../shared/clock.js";
 import { Deferred } from "../shared/deferred.js";
@@ -33,7 +34,7 @@ import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { lockOnMachine, type MachineLock } from "./machine-lock.js";
 
-const FILE = "occupant";
+const FILE = NODE_FILES.occupant;
 /** A link is refused, because it may lead to any file that this process can write. */
 const READ = constants.O_RDONLY | constants.O_NOFOLLOW;
 /** Windows sets the times only of a file that is open for writing. */

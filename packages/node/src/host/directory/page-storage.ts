@@ -8,21 +8,22 @@
  * A file that has to be built again stays as `pages.cache.old` until that has worked. If the ledger
  * is damaged too, that file has the only copy of some values.
  */
+
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { CryptoSuite, PrivateKey } from "@sealane/crypto";
 import { LostPageError, PageFile, PageKeys, type PageStorage } from "@sealane/kv/internal";
 import type { LedgerSecret } from "@sealane/ledger";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { concatBytes, errorCode, utf8 } from "@sealane/wire";
+import { isNoRoom } from "@sealane/wire/internal";
 import type { Clock } from "../shared/clock.js";
 import type { BlockingDisk } from "../shared/environment.js";
 import type { Problems } from "../shared/problems.js";
 import type { DataDir } from "./data-dir.js";
 import { reserveOf } from "./room.js";
 
-export const PAGES_FILE = "pages.cache";
-const OLD_FILE = `${PAGES_FILE}.old`;
-const NO_ROOM = /^(ENOSPC|EDQUOT)$/;
+export const PAGES_FILE = NODE_FILES.pages;
 const KEY_LABEL = utf8("sealane page file");
 const WRITE = `write ${PAGES_FILE}, so its state takes more memory and its next start more time`;
 /** The file grows by this much between two looks at the free room. */
@@ -63,7 +64,7 @@ export class NodePages implements PageStorage {
     this.#dataDir = dataDir;
     ({ blockingDisk: this.#fs, clock: this.clock } = dataDir.environment);
     this.#path = join(dataDir.path, PAGES_FILE);
-    this.#oldPath = join(dataDir.path, OLD_FILE);
+    this.#oldPath = join(dataDir.path, NODE_FILES.oldPages);
     this.#problems = problems;
     this.cacheBytes = cacheBytes;
     this.#suite = suite;
@@ -115,7 +116,7 @@ export class NodePages implements PageStorage {
       return true;
     } catch (cause) {
       // Without that room, the whole state would have to fit into the memory.
-      if (NO_ROOM.test(errorCode(cause) ?? "") && this.#removeOld()) return this.write(position, parts);
+      if (isNoRoom(cause) && this.#removeOld()) return this.write(position, parts);
       this.#problems.failed(WRITE, cause);
       return false;
     }
@@ -216,7 +217,7 @@ export class NodePages implements PageStorage {
       this.#fs.rmSync(this.#oldPath);
       return true;
     } catch (cause) {
-      this.#problems.failed(`remove ${OLD_FILE}`, cause);
+      this.#problems.failed(`remove ${NODE_FILES.oldPages}`, cause);
       return false;
     }
   }

@@ -9,6 +9,7 @@
 import type { Disk, DiskFile } from "@sealane/ledger/files";
 import { errorCode } from "@sealane/wire";
 import type { DiskState } from "@sealane/wire/api";
+import { NO_ROOM_CODES } from "@sealane/wire/internal";
 import { type Clock, every, pause } from "../shared/clock.js";
 import type { DiskSpace } from "../shared/disk-space.js";
 import { type Environment, systemEnvironment } from "../shared/environment.js";
@@ -32,7 +33,7 @@ const LOOK_MS = 1_000;
 /** The codes of a process, or of a machine, that can open no more files for now. */
 const NO_DESCRIPTOR: ReadonlySet<string> = new Set(["EMFILE", "ENFILE"]);
 /** These shortages pass. The first two are a disk, or a quota, that is used up. */
-const NO_ROOM: ReadonlySet<string> = new Set(["ENOSPC", "EDQUOT", ...NO_DESCRIPTOR]);
+const NO_ROOM: ReadonlySet<string> = new Set([...NO_ROOM_CODES, ...NO_DESCRIPTOR]);
 
 /** @param lacksDescriptors - Whether the last write that had to wait could not open its file. */
 export type RoomHandler = (state: DiskState, freeBytes: number, lacksDescriptors: boolean) => void;

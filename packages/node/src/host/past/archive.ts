@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { LedgerError } from "@sealane/ledger";
 import { type FileStore, type FinishedChunk, finishedChunk, readChunk } from "@sealane/ledger/backup";
 import type { LocalDisk } from "@sealane/ledger/files";
+import { LEDGER_FOLDER, NODE_FILES, PREFIX } from "@sealane/ledger/names/internal";
 import { BoundedMap } from "../../base/bounded-map.js";
 import type { Clock } from "../shared/clock.js";
 import type { Environment } from "../shared/environment.js";
@@ -138,7 +139,7 @@ export class Archive {
 
   async #find(): Promise<FinishedChunk[]> {
     const patience = this.#patience;
-    const files = await patience.run(() => this.#store.list(["ledger_", "ledger/ledger_"]));
+    const files = await patience.run(() => this.#store.list([PREFIX.chunk, LEDGER_FOLDER + PREFIX.chunk]));
     const chunks = files.flatMap((file) => {
       const read: typeof file.read = (...range) => patience.run(() => file.read(...range));
       return finishedChunk({ name: file.name, size: file.size, read }) ?? [];
@@ -150,5 +151,5 @@ export class Archive {
 
 async function changesOf(disk: LocalDisk, folder: string): Promise<string> {
   const changesIn = (path: string) => disk.status(path).then(({ ino, mtimeMs }) => `${ino} ${mtimeMs}`, String);
-  return `${await changesIn(folder)} ${await changesIn(join(folder, "ledger"))}`;
+  return `${await changesIn(folder)} ${await changesIn(join(folder, NODE_FILES.ledger))}`;
 }

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { checkEarlierChunk, type FinishedChunk, finishedChunk, type Leaf } from "@sealane/ledger/backup";
 import { ledgerFile, unlessMissing, writeAtomically } from "@sealane/ledger/files";
+import { fetchedName, ignoredName } from "@sealane/ledger/names/internal";
 import type { DataDir } from "../directory/data-dir.js";
 import { hasRoomToSpare } from "../directory/room.js";
 import { nextTurn } from "../shared/clock.js";
@@ -34,7 +35,7 @@ export async function draftChunk(
   const { clock, suite } = environment;
   if (!(await hasRoomToSpare(environment, folder, size)))
     throw new Error(`the disk of ${folder} has too little room. Make room, or start the node with --archive`);
-  const path = join(folder, `fetched-${owner}.ignored`);
+  const path = join(folder, fetchedName(owner));
   const discard = (): Promise<void> => disk.remove(path).catch(unlessMissing);
   try {
     await writeAtomically(path, gathered(pieces), { disk });
@@ -44,7 +45,7 @@ export async function draftChunk(
     const keep = async (): Promise<void> => {
       const target = join(folder, chunk.name);
       // A damaged file, or one of another ledger, may have this name. Nothing is destroyed.
-      await disk.rename(target, `${target}.${clock.timeOfDayMs()}.ignored`).catch(unlessMissing);
+      await disk.rename(target, ignoredName(target, clock.timeOfDayMs())).catch(unlessMissing);
       await disk.rename(path, target);
       await disk.syncDirectory(folder);
     };
