@@ -1,0 +1,168 @@
+/** Tries each cell of the table in docs/spec/ledger.md §1.8 on the directories of real nodes. */
+import { cp, mkdtemp, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { connect } from "@sealane/client";
+import { entriesFrom, type PlacedEntry } from "@sealane/ledger";
+import { ledgerDirectory } from "@sealane/ledger/files";
+import { readFrame } from "@sealane/ledger/internal";
+import { startNode } from "@sealane/node";
+import { DataDir } from "@sealane/node/internal";
+import { startCluster } from "@sealane/node/testing";
+import { parseTxId } from "@sealane/wire";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { contentsOf, digestsOf } from "./directories/contents.js";
+import { command } from "./fake-io.js";
+import { newDirectory, ok } from "./service.js";
+
+const spec = await readFile(new URL("../../../docs/spec/ledger.md", import.meta.url), "utf8");
+const [[, ...columns], , ...rows] = /^\| verdict .*\n(?:\|.*\n)+/m
+  .exec(spec)[0]
+  .trim()
+  .split("\n")
+  .map((line) =>
+    line
+      .split("|")
+      .slice(1, -1)
+      .map((cell) => cell.trim().replaceAll("`", "")),
+  );
+
+let root = "";
+const original = (nodes: number): string => join(root, `${nodes}`, "node0");
+
+beforeAll(async () => {
+  root = await mkdtemp(join(tmpdir(), "sealane-verdicts-"));
+  for (const nodes of [1, 3]) {
+    const cluster = await startCluster({ nodes, dir: join(root, `${nodes}`), curve: "P-256", snapshotEvery: 40 });
+    const client = connect(cluster);
+    // A snapshot ends the first chunk.
+    for (let count = 0; count < 100 && !cluster.nodes[0].state().snapshots.last; count++)
+      await client.put("key", count);
+    let last = 0;
+    for (const key of "abcd") last = parseTxId((await client.put(key, key)).txId).seqno;
+    await vi.waitUntil(() => parseTxId(cluster.nodes[0].state().committed).seqno > last, { timeout: 30_000 });
+    client.close();
+    await cluster.stop();
+    const key = join(original(nodes), "member0.encryption.private.pem");
+    await ok(
+      "ledger",
+      "recover-secrets",
+      original(nodes),
+      "--encryption-key",
+      key,
+      "--out",
+      join(root, `${nodes}.json`),
+    );
+  }
+});
+afterAll(() => rm(root, { recursive: true }));
+
+/**
+ * Changes the last chunk of a node that was killed before it noted its last commits.
+ * @param back - The damage is in this entry from the end. The record ends before it.
+ */
+async function damageEnd(dataDir: string, back: number, change: (bytes: Buffer, offset: number) => Buffer) {
+  const entries: PlacedEntry[] = [];
+  for await (const entry of entriesFrom(ledgerDirectory(join(dataDir, "ledger")), 1)) entries.push(entry);
+  const { view, seqno } = readFrame(entries.at(-back - 2).bytes);
+  const directory = new DataDir(dataDir);
+  await directory.writeHardState({
+    ...(await directory.readHardState()),
+    commitSeqno: seqno,
+    durable: { view, seqno },
+  });
+  const { file, offset } = entries.at(-back);
+  const path = join(dataDir, "ledger", file);
+  await writeFile(path, change(await readFile(path), offset));
+  await utimes(path, 0, 0); // Otherwise a backup waits for the note.
+}
+
+/** Only the signature after the next one shows that this was committed. */
+const makeHole = (dataDir: string) => damageEnd(dataDir, 3, (bytes, offset) => bytes.fill(0, offset, offset + 512));
+
+const DAMAGES: Record<string, (dataDir: string) => Promise<unknown>> = {
+  whole: async () => {},
+  unfinished: (dataDir) => damageEnd(dataDir, 1, (bytes, offset) => bytes.subarray(0, offset + 300)),
+  "may be damaged": (dataDir) => damageEnd(dataDir, 1, (bytes, offset) => bytes.fill(0, offset)),
+  hole: makeHole,
+  async "hole, as a gap"(dataDir) {
+    await makeHole(dataDir);
+    await (await startNode({ dataDir, service: { type: "resume" } })).stop();
+  },
+  async corrupt(dataDir) {
+    const name = (await readdir(join(dataDir, "ledger"))).find((each) => each.endsWith(".committed"));
+    const path = join(dataDir, "ledger", name);
+    await writeFile(path, (await readFile(path)).fill(0, 0, 512));
+  },
+};
+
+/** @returns what a start has done, in the words of the table. */
+async function started(dataDir: string, type: "resume" | "recover"): Promise<string> {
+  const ledger = join(dataDir, "ledger");
+  const before = await contentsOf(ledger);
+  const node = await startNode({ dataDir, service: { type } }).catch(() => undefined);
+  await node?.stop();
+  const after = await contentsOf(ledger);
+  if (node === undefined) {
+    expect(digestsOf(after)).toEqual(digestsOf(before));
+    return "fails";
+  }
+  const [name, last] = [...before].find(([each]) => /^ledger_\d+$/.test(each));
+  const now = [...after].find(([each]) => each === name || each.startsWith(`${name}-`))[1];
+  const isKept = [...after].some(
+    ([each, bytes]) => each.endsWith(".ignored") && !before.has(each) && bytes.equals(last),
+  );
+  const isCut = !now.subarray(8, last.length).equals(last.subarray(8));
+  const hasGap = (await new DataDir(dataDir).readHardState()).gap !== undefined;
+  return [isKept && "keeps", isCut && !isKept && "cuts", hasGap && "gap"].filter(Boolean).join(", ") || "passes";
+}
+
+async function ended(...args: string[]): Promise<string> {
+  return (await command(args)).code === 0 ? "passes" : "fails";
+}
+
+const COMMANDS: Record<string, (dataDir: string, nodes: number) => Promise<string>> = {
+  "start, with others": (dataDir) => started(dataDir, "resume"),
+  "start, alone": (dataDir) => started(dataDir, "resume"),
+  backup: (dataDir) => ended("backup", `${dataDir}-backup`, "--data-dir", dataDir),
+  restore(dataDir, nodes) {
+    const keys = ["--secrets", join(root, `${nodes}.json`), "--service-cert", join(dataDir, "service.pem")];
+    return ended("restore", dataDir, "--data-dir", `${dataDir}-new`, "--embedded", ...keys);
+  },
+  async recover(dataDir) {
+    const foreseen = await ended("recover", "--dry-run", "--data-dir", dataDir);
+    const done = await started(dataDir, "recover");
+    expect(foreseen).toBe(done === "fails" ? "fails" : "passes");
+    return done;
+  },
+  "ledger verify": (dataDir) => ended("ledger", "verify", dataDir),
+};
+
+test("the test knows each row and each column of the table", () => {
+  expect([columns, rows.map(([verdict]) => verdict)]).toEqual([Object.keys(COMMANDS), Object.keys(DAMAGES)]);
+});
+
+describe.each(rows)("%s", (verdict, ...cells) => {
+  const cases = columns.flatMap((column, index) => {
+    const hasOthers = column !== "start, alone";
+    const canBeAlone = column !== "start, with others" && verdict !== "hole, as a gap";
+    return [...(canBeAlone ? [1] : []), ...(hasOthers ? [3] : [])].map((nodes) => [column, cells[index], nodes]);
+  });
+
+  test.each(cases)("%s: %s (%i nodes)", async (column, cell, nodes) => {
+    const dataDir = (await newDirectory())("node");
+    await cp(original(nodes), dataDir, { recursive: true });
+    await DAMAGES[verdict](dataDir);
+    expect(await COMMANDS[column](dataDir, nodes)).toBe(cell);
+  });
+});
+
+test("the restore that the message of a hole names succeeds", async () => {
+  const at = await newDirectory();
+  await cp(original(1), at("node"), { recursive: true });
+  await makeHole(at("node"));
+  const keys = ["--secrets", join(root, "1.json"), "--service-cert", at("node/service.pem")];
+  const restore = ["restore", at("node"), "--data-dir", at("new"), "--embedded", ...keys];
+  const [, last] = /ledger_\d+ is damaged.* restore up to (\d+\.\d+)/.exec((await command(restore)).err);
+  expect(await ok(...restore, "--to", last)).toContain(`the service will have everything up to ${last}`);
+});
