@@ -4,7 +4,7 @@ import { expect } from "vitest";
 import { memorySource } from "../src/chunks/ledger-source.js";
 import { mayLackEntries } from "../src/chunks/scan.js";
 import { scanFiles } from "../src/chunks/scan-files.js";
-import { inspectLedger, type OpenLedgerOptions } from "../src/files/open-ledger.js";
+import { type ScanLedgerOptions, scanLedger } from "../src/files/open-ledger.js";
 import type { LedgerEntry } from "../src/log/ledger.js";
 import { MemoryDisk } from "../src/testing/memory-disk.js";
 import { codeOf, collect, createLedger, decode, genesis, node, put, suite } from "./fixture.js";
@@ -25,9 +25,9 @@ export const ENTRIES: readonly LedgerEntry[] = (() => {
   });
 })();
 
-export function inspect(disk: MemoryDisk, options: OpenLedgerOptions = {}) {
+export function inspect(disk: MemoryDisk, options: ScanLedgerOptions = {}) {
   const isIntact = (bytes: Uint8Array): boolean => codeOf(() => decode({ bytes })) === "no error";
-  return inspectLedger(disk, "dir", { isIntact, takesHole: { suite }, ...options });
+  return scanLedger(disk, "dir", { isIntact, takesHole: { suite }, ...options });
 }
 
 /** The files up to the entry `last`. Only the first chunk has its committed name. */

@@ -76,7 +76,7 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean, app
   // The host of an attested node could put anything in the place of `state.json`.
   const state = isAttested ? undefined : await storedState(dataDir);
   const noted = Math.max(state?.commitSeqno ?? 0, state?.durable?.seqno ?? 0, state?.gap?.had.seqno ?? 0);
-  const files = ledgerDirectory(join(dataDir, "ledger"), isAttested ? confinedDisk(dataDir) : nodeDisk);
+  const files = ledgerDirectory(join(dataDir, NODE_FILES.ledger), isAttested ? confinedDisk(dataDir) : nodeDisk);
   const { end } = await scanFiles(await files.files());
   const result = await holding(filesOf(dataDir, isAttested), async (held) => {
     const { ledger, snapshots } = await restoreSource(held);

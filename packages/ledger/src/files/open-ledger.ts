@@ -51,15 +51,6 @@ export interface OpenLedgerOptions {
    * their names until somebody reads them, because a long ledger has thousands.
    */
   readonly neededFrom?: number | undefined;
-  /**
-   * @internal A hole in the tail is a result, and the repair cuts the ledger there. Before that, it
-   * keeps all that may be damaged in files whose names end with `.ignored`.
-   *
-   * `isIntact` must decrypt, and must have no memory. It judges the whole tail from `neededFrom`
-   * on, and also signatures after the damage. The suite computes the hashes that signatures list.
-   * With `checksAll`, it also judges the tail before `neededFrom`.
-   */
-  readonly takesHole?: { readonly suite: CryptoSuite; readonly checksAll?: boolean } | undefined;
   /** How many bytes may wait to be written. Default 64 MiB. */
   readonly queueBytesMax?: number;
   /** How many bytes of recent entries stay in memory for readers. Default 4 MiB. */
@@ -70,8 +61,6 @@ export interface OpenedLedger {
   readonly storage: FileLedger;
   /** How many bytes of torn entries were removed. */
   readonly repairedBytes: number;
-  /** @internal With `takesHole`, the paths of the files that keep what was removed. */
-  readonly keptPaths: readonly string[];
   /** All entries in the directory, read when the caller asks for them. */
   readonly entries: AsyncIterable<Uint8Array>;
   /**
@@ -86,8 +75,6 @@ export interface FoundLedger {
   readonly firstSeqno: Seqno;
   /** The last entry that the repair keeps. It is before the first one if there are no entries. */
   readonly lastSeqno: Seqno;
-  /** @internal What the scan says of the end. It is a hole only with `takesHole`. */
-  readonly end: LedgerEnd;
   /** @internal Whether the repair may remove damaged entries, and not only unfinished ones. */
   readonly mayBeDamaged: boolean;
   /** The entries from seqno `from` on. */
@@ -96,6 +83,25 @@ export interface FoundLedger {
   entryAt(at: Seqno): Promise<Uint8Array | undefined>;
   /** Repairs the ledger and opens it for writing. @throws {LedgerError} `storage-failed`. */
   open(): Promise<OpenedLedger>;
+}
+
+export interface ScanLedgerOptions extends OpenLedgerOptions {
+  /**
+   * A hole in the tail is a result, and the repair cuts the ledger there. Before that, it keeps
+   * all that may be damaged in files whose names end with `.ignored`.
+   *
+   * `isIntact` must decrypt, and must have no memory. It judges the whole tail from `neededFrom`
+   * on, and also signatures after the damage. The suite computes the hashes that signatures list.
+   * With `checksAll`, it also judges the tail before `neededFrom`.
+   */
+  readonly takesHole?: { readonly suite: CryptoSuite; readonly checksAll?: boolean } | undefined;
+}
+
+export interface ScannedLedger extends FoundLedger {
+  /** It is a hole only with `takesHole`. */
+  readonly end: LedgerEnd;
+  /** With `takesHole`, the result has the paths of the files that keep what was removed. */
+  open(): Promise<OpenedLedger & { readonly keptPaths: readonly string[] }>;
 }
 
 /**
@@ -137,6 +143,11 @@ export async function inspectLedger(
   directory: string,
   options: OpenLedgerOptions = {},
 ): Promise<FoundLedger> {
+  return scanLedger(disk, directory, options);
+}
+
+/** Like `inspectLedger`, but with the verdict of the scan (docs/spec/ledger.md §1.8). */
+export async function scanLedger(disk: Disk, directory: string, options: ScanLedgerOptions): Promise<ScannedLedger> {
   const { durable = 0, snapshot = seqno(0), takesHole } = options;
   const { queueBytesMax = QUEUE_BYTES_MAX_DEFAULT, tailBytesMax } = options;
   const context: ChunkContext = { disk, directory, stats: { syncs: 0, writes: 0, directorySyncs: 0 } };
@@ -160,7 +171,7 @@ export async function inspectLedger(
     const view = entry === undefined ? end.through.view : vouchedBy(entry).own.view;
     if (view > end.through.view) end = { ...end, through: { ...end.through, view } };
   }
-  const open = async (): Promise<OpenedLedger> => {
+  const open: ScannedLedger["open"] = async () => {
     const keptPaths = await repair.run();
     for (const chunk of chunks) await chunk.renew(durable);
     if (chunks.length > 0) await disk.syncDirectory(directory);
@@ -200,7 +211,7 @@ async function* readFrom(storage: FileLedger, from: Seqno, last: Seqno): AsyncGe
 /** Checks the chunks before the tail by their names and sizes, and scans the tail. */
 async function findChunks(
   context: ChunkContext,
-  { durable = seqno(0), isIntact = () => true, snapshot, neededFrom = 0, takesHole }: OpenLedgerOptions,
+  { durable = seqno(0), isIntact = () => true, snapshot, neededFrom = 0, takesHole }: ScanLedgerOptions,
 ): Promise<{ readonly older: Chunk[]; readonly tail: ChunkFile[]; readonly scanned: ScannedTail }> {
   const { disk, directory } = context;
   const names = parseChunkNames(await disk.list(directory));

@@ -2,16 +2,12 @@
  * Reads the files of a node that restarts. The core decides how it continues (`Restart`). Nothing
  * is repaired or removed until it has accepted all of them. Only the page file may change before.
  */
+
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
 import { decodeEntry, LedgerError, type LedgerFile } from "@sealane/ledger";
-import {
-  type FoundLedger,
-  inspectLedger,
-  ledgerDirectory,
-  SnapshotDirectory,
-  snapshotDirectory,
-} from "@sealane/ledger/files";
+import { type FoundLedger, ledgerDirectory, SnapshotDirectory, snapshotDirectory } from "@sealane/ledger/files";
+import { scanLedger } from "@sealane/ledger/files/internal";
 import { mayLackEntries } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorMessage, hex, seqno } from "@sealane/wire";
@@ -102,7 +98,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       if (!opens) closed ??= entry.slice();
       return opens;
     };
-    const found = await inspectLedger(diskWith(dataDir), dataDir.ledgerPath, {
+    const found = await scanLedger(diskWith(dataDir), dataDir.ledgerPath, {
       tailBytesMax: 0, // the core has the latest entries in memory
       durable: seqno(Math.max(hardState?.commitSeqno ?? 0, hardState?.durable?.seqno ?? 0)),
       neededFrom: checkpoint?.seqno,
