@@ -1,11 +1,8 @@
 /** The simulated disk behaves like the storage of a real node, before and after a crash. */
 import { nativeSuite } from "@sealane/crypto/native";
 import { decodeEntry, LedgerError, LedgerSecrets } from "@sealane/ledger";
-import { type Disk, openLedger } from "@sealane/ledger/files";
 import { equalBytes, seqno, utf8 } from "@sealane/wire";
-import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { readLedgerImage } from "../src/cluster/ledger-image.js";
 import { SimulatedDisk } from "../src/cluster/simulated-disk.js";
 import { Cluster } from "../src/cluster.js";
 import { SeededRandom } from "../src/index.js";
@@ -111,19 +108,16 @@ describe("the disk", () => {
     expect(found.type !== "opened" || found.lostSynced).toBe(true);
   });
 
-  it("reports a flipped flag, although the entry still decrypts", () => {
+  it("keeps the entries before a flipped bit", () => {
     const disk = new SimulatedDisk(new SeededRandom(1));
     append(disk, 0, 7);
     persist(disk);
     disk.crash("lost-suffix");
-    const before = ENTRIES.findIndex((entry, at) => at > 0 && !decodeEntry(nativeSuite, undefined, entry).isSignature);
-    // Bit 1 of the second byte says that the chunk ends before this entry.
-    const bitsOf = (count) => 8 * ENTRIES.slice(0, count).reduce((sum, { length }) => sum + length, 0);
-    disk.ledger.flipBit((bitsOf(before) + 9.5) / bitsOf(7));
-    expect(disk.open(isIntact)).toMatchObject({ type: "opened", lostSynced: false });
-    expect(disk.ledger.entries.every(isIntact)).toBe(true);
-    expect([before, before + 1].map((to) => disk.ledger.isChangedUpTo(seqno(to)))).toEqual([false, true]);
-    disk.ledger.truncate(seqno(before));
+    const bytesOf = (count) => ENTRIES.slice(0, count).reduce((sum, { length }) => sum + length, 0);
+    disk.ledger.flipBit((bytesOf(3) + 1.5) / bytesOf(7));
+    expect([3, 4].map((to) => disk.ledger.isChangedUpTo(seqno(to)))).toEqual([false, true]);
+    expect(disk.open(isIntact)).toEqual({ type: "opened", lostSynced: true });
+    expect(disk.ledger.entries).toEqual(ENTRIES.slice(0, 3));
     expect(disk.ledger.isChangedUpTo(seqno(7))).toBe(false);
   });
 
@@ -169,77 +163,4 @@ describe("the disk", () => {
     expect(disk.work(110)).toEqual({ type: "idle" });
     expect(disk.work(120)).toEqual({ type: "durable", token: 2 });
   });
-});
-
-/** A disk with a single chunk file. */
-function oneFile(image: Uint8Array): Disk {
-  let file = image;
-  let names = ["ledger_1"];
-  const opened = {
-    syncsWrites: false,
-    size: async () => file.length,
-    read: async (position: number, length: number) => file.slice(position, position + length),
-    write: async () => undefined,
-    truncate: async (size: number) => {
-      file = file.slice(0, size);
-    },
-    sync: async () => undefined,
-    close: async () => undefined,
-  };
-  return {
-    makeDirectory: async () => undefined,
-    list: async () => names,
-    open: async () => opened,
-    rename: async () => undefined,
-    remove: async () => {
-      names = [];
-    },
-    syncDirectory: async () => undefined,
-  };
-}
-
-function imageOf(entries: readonly Uint8Array[]): Uint8Array {
-  const image = new Uint8Array(8 + entries.reduce((sum, { length }) => sum + length, 0));
-  let at = 8;
-  for (const entry of entries) {
-    image.set(entry, at);
-    at += entry.length;
-  }
-  return image;
-}
-
-it("a damaged file is read exactly as the ledger's real repair reads it", async () => {
-  const damage = fc.record({
-    cut: fc.double({ min: 0, max: 1, noNaN: true }),
-    zeroed: fc.array(fc.nat(12), { maxLength: 4 }),
-    flips: fc.array(fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true }), { maxLength: 2 }),
-    durable: fc.nat(ENTRIES.length),
-  });
-  await fc.assert(
-    fc.asyncProperty(damage, async ({ cut, zeroed, flips, durable }) => {
-      const whole = imageOf(ENTRIES);
-      const image = whole.slice(0, 8 + Math.round((whole.length - 8) * cut));
-      for (const sector of zeroed) image.fill(0, Math.max(8, sector * 512), (sector + 1) * 512);
-      for (const flip of flips) {
-        const at = 8 + Math.floor((image.length - 8) * flip);
-        if (at < image.length) image[at] = (image[at] ?? 0) ^ 0x10;
-      }
-      const ours = readLedgerImage(image, 1, durable, isIntact);
-      const theirs = await openLedger("dir", { disk: oneFile(image), durable: seqno(durable), isIntact }).then(
-        async ({ entries }) => {
-          const read: Uint8Array[] = [];
-          for await (const entry of entries) read.push(entry);
-          return read;
-        },
-        (error: unknown) => {
-          if (error instanceof LedgerError && error.code === "corrupt") return "corrupt" as const;
-          throw error;
-        },
-      );
-      expect(typeof ours).toBe(typeof theirs);
-      // Each entry contains its seqno, so two lists of the same length are equal.
-      expect(ours.length).toBe(theirs.length);
-    }),
-    { numRuns: 100 },
-  );
 });

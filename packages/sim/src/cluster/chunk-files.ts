@@ -4,7 +4,7 @@
  */
 import { FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE, parseEntryHeader } from "@sealane/ledger/append";
 import { concatBytes } from "@sealane/wire";
-import { LEDGER_HEADER_BYTES } from "./ledger-image.js";
+import { LEDGER_HEADER_BYTES } from "./stored-ledger.js";
 
 /** The positions table has one u32 for each entry. */
 const POSITION_BYTES = 4;

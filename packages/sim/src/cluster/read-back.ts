@@ -64,12 +64,8 @@ export function readBack(
     const covered = start + 1 - ledger.firstSeqno;
     for (const entry of ledger.entries.slice(covered)) replay.handleEntry(entry);
     for (const { seqno } of restart.finish()) snapshots.committed.delete(seqno);
-    // A node does not read the entries before its snapshot, so it does not notice damage there.
-    const hasDamage =
-      ledger.isChangedUpTo(start) || ledger.entries.slice(0, covered).some((entry) => !decoder.isIntact(entry));
     const isFromSnapshot = replay.startedAt !== undefined && !isAtCheckpoint;
-    const lostSynced = opened.lostSynced || hasDamage;
-    return { type: "read", replay, isFromSnapshot, unusable: restart.skipped, lostSynced };
+    return { type: "read", replay, isFromSnapshot, unusable: restart.skipped, lostSynced: opened.lostSynced };
   } catch (error) {
     if (error instanceof FaultError) return { type: "damaged" };
     throw error;

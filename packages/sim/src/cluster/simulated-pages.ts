@@ -7,7 +7,7 @@ import { PageFile, PageKeys, type PageStorage } from "@sealane/kv/internal";
 import type { NodeCore } from "@sealane/node/core";
 import { concatBytes, type NodeId, utf8 } from "@sealane/wire";
 import { SeededRandom } from "../random.js";
-import { SECTOR_BYTES } from "./ledger-image.js";
+import { SECTOR_BYTES } from "./stored-ledger.js";
 
 /** A sync takes this long, so that faults also come in the middle of a checkpoint. */
 const SYNC_MS = 5;

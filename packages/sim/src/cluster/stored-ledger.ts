@@ -1,13 +1,17 @@
 /**
- * The ledger file on a simulated disk, and what crashes and damage leave of it. After a crash it is
- * read back with the rules of the ledger's real repair.
+ * The entries on a simulated disk, and which of them crashes and damage leave. It has no bytes of a
+ * file, so it does not imitate the scan of a real node. `tools/disks` runs that code itself.
  *
  * The ledger is simpler than a real one: it is a single file of any size. Its first entries can be
  * archived.
  */
-import { concatBytes, equalBytes, type Seqno, seqno } from "@sealane/wire";
+import { type Seqno, seqno } from "@sealane/wire";
 import type { SeededRandom } from "../random.js";
-import { LEDGER_HEADER_BYTES, readLedgerImage, SECTOR_BYTES } from "./ledger-image.js";
+
+/** A chunk file has a header before its first entry. */
+export const LEDGER_HEADER_BYTES = 8;
+/** A disk writes whole sectors. */
+export const SECTOR_BYTES = 512;
 
 /**
  * What is left of unsynced writes after a power failure: nothing, only their start, or some of
@@ -33,11 +37,11 @@ export class StoredLedger {
   #entries: Uint8Array[] = [];
   /** Changes to `#entries` that are not synced, oldest first. */
   #unsynced: Change[] = [];
-  /** The bytes of the file after a crash or damage, until a node opens it again. */
-  #image: Uint8Array | undefined;
+  /** After a crash or damage, until a node opens the ledger again. */
+  #isClosed = false;
   /** The number of entries that were synced before the crash. */
   #promised = 0;
-  /** The first entry that was read with other bytes than were written. */
+  /** The first entry that is damaged. */
   #firstChanged = Number.POSITIVE_INFINITY;
 
   constructor(random: SeededRandom) {
@@ -75,7 +79,7 @@ export class StoredLedger {
     return this.#unsynced.length;
   }
 
-  /** Whether damage has changed an entry up to `to`. It may still decrypt, as with another flag. */
+  /** Whether damage has changed an entry up to `to`. */
   isChangedUpTo(to: Seqno): boolean {
     return this.#firstChanged <= to;
   }
@@ -108,7 +112,7 @@ export class StoredLedger {
   /** Deletes all entries. The node starts again from a snapshot. */
   startOver(snapshotSeqno: Seqno): void {
     this.#entries = [];
-    this.#image = undefined;
+    this.#isClosed = false;
     this.#promised = 0;
     this.#firstChanged = Number.POSITIVE_INFINITY;
     this.startAfter(snapshotSeqno);
@@ -120,7 +124,7 @@ export class StoredLedger {
    */
   archive(to: Seqno): boolean {
     const count = to - this.#firstSeqno + 1;
-    if (count <= 0 || count >= this.#entries.length || this.#image !== undefined) return false;
+    if (count <= 0 || count >= this.#entries.length || this.#isClosed) return false;
     this.#entries.splice(0, count);
     this.#firstSeqno = seqno(this.#firstSeqno + count);
     return true;
@@ -155,7 +159,8 @@ export class StoredLedger {
         this.#promised = Math.min(this.#promised, synced);
       }
     }
-    this.#image = this.#damageUnsynced(how, synced);
+    this.#tear(how, synced);
+    this.#isClosed = true;
   }
 
   /**
@@ -164,37 +169,31 @@ export class StoredLedger {
    * @returns false when the ledger is empty.
    */
   flipBit(position: number): boolean {
-    const image = this.#bytes();
-    const bits = (image.length - LEDGER_HEADER_BYTES) * 8;
-    if (bits <= 0) return false;
-    const bit = Math.min(bits - 1, Math.floor(position * bits));
-    const byte = LEDGER_HEADER_BYTES + (bit >>> 3);
-    image[byte] = (image[byte] ?? 0) ^ (1 << (bit & 7));
-    return true;
+    const bytes = bytesOf(this.#entries);
+    return this.#damageAt(Math.min(bytes - 1, Math.floor(position * bytes)));
   }
 
   /** Removes the last bytes of the file. @returns false when the ledger is empty. */
   cutEnd(bytes: number): boolean {
-    const image = this.#bytes();
-    if (image.length <= LEDGER_HEADER_BYTES) return false;
-    this.#image = image.slice(0, Math.max(LEDGER_HEADER_BYTES, image.length - bytes));
-    return true;
+    return this.#damageAt(Math.max(0, bytesOf(this.#entries) - bytes));
   }
 
   /**
-   * Opens the file like a node that restarts.
+   * Opens the file like a node that restarts. It keeps the entries before the first damaged one.
    * @param durable - The last entry that the node knows to be durable.
    * @param isIntact - Says whether an entry can be decoded.
    */
   open(durable: Seqno, isIntact: (entry: Uint8Array) => boolean): Opened {
-    const found = readLedgerImage(this.#bytes(), this.#firstSeqno, durable, isIntact);
-    if (found === "corrupt") return { type: "corrupt" };
-    const lostSynced = found.length < this.#promised;
-    const changed = found.findIndex((entry, index) => !equalBytes(entry, this.#entries[index] ?? entry));
-    if (changed >= 0) this.#firstChanged = Math.min(this.#firstChanged, this.#firstSeqno + changed);
-    this.#entries = found;
-    this.#promised = found.length;
-    this.#image = undefined;
+    const end = this.#entries.findIndex((entry, index) => {
+      const at = this.#firstSeqno + index;
+      return at >= this.#firstChanged || (at > durable && !isIntact(entry));
+    });
+    const last = end < 0 ? this.lastSeqno : this.#firstSeqno + end - 1;
+    if (last < durable) return { type: "corrupt" };
+    this.#cut(last);
+    const lostSynced = this.#entries.length < this.#promised;
+    this.#promised = this.#entries.length;
+    this.#isClosed = false;
     return { type: "opened", lostSynced };
   }
 
@@ -204,42 +203,40 @@ export class StoredLedger {
     return this.#entries.splice(Math.max(to - this.#firstSeqno + 1, 0));
   }
 
-  #bytes(): Uint8Array {
-    this.#image ??= imageOf(this.#entries);
-    return this.#image;
+  /** @param offset - Counts from the start of the first entry. */
+  #damageAt(offset: number): boolean {
+    if (this.#entries.length === 0) return false;
+    this.#firstChanged = Math.min(this.#firstChanged, this.#firstSeqno + countWithin(this.#entries, offset));
+    this.#isClosed = true;
+    return true;
   }
 
-  /**
-   * Creates the file after a power failure: the first `synced` entries are intact, and the rest is
-   * damaged as `how` says. Removes the damaged entries from `#entries`.
-   */
-  #damageUnsynced(how: PowerLoss, synced: number): Uint8Array {
+  /** A power failure tears the entries after the first `synced` ones, as `how` says. */
+  #tear(how: PowerLoss, synced: number): void {
     const random = this.#random;
-    const start = imageOf(this.#entries.slice(0, synced)).length;
-    const whole = imageOf(this.#entries);
-    const length = random.chance(0.3) ? whole.length : start + random.upTo(whole.length - start);
-    const image = whole.slice(0, length);
+    const start = bytesOf(this.#entries.slice(0, synced));
+    const whole = bytesOf(this.#entries);
+    const length = random.chance(0.3) ? whole : start + random.upTo(whole - start);
+    let intact = length;
     if (how === "reordered-writes") {
       const share = random.float();
-      for (let offset = start; offset < length; ) {
-        const sectorEnd = Math.min(length, (Math.floor(offset / SECTOR_BYTES) + 1) * SECTOR_BYTES);
-        if (random.chance(share)) image.fill(0, offset, sectorEnd);
-        offset = sectorEnd;
-      }
+      for (let at = start; at < length; at += SECTOR_BYTES - ((LEDGER_HEADER_BYTES + at) % SECTOR_BYTES))
+        if (random.chance(share)) intact = Math.min(intact, at);
     }
-    let end = start;
-    let intact = synced;
-    for (const entry of this.#entries.slice(synced)) {
-      const stored = image.subarray(end, end + entry.length);
-      if (stored.length < entry.length || !stored.every((byte, index) => byte === entry[index])) break;
-      end += entry.length;
-      intact++;
-    }
-    this.#entries.length = intact;
-    return image;
+    this.#entries.length = countWithin(this.#entries, intact);
   }
 }
 
-function imageOf(entries: readonly Uint8Array[]): Uint8Array {
-  return concatBytes(new Uint8Array(LEDGER_HEADER_BYTES), ...entries);
+function bytesOf(entries: readonly Uint8Array[]): number {
+  return entries.reduce((sum, { length }) => sum + length, 0);
+}
+
+/** How many entries from the start fit into so many bytes. */
+function countWithin(entries: readonly Uint8Array[], bytes: number): number {
+  let end = 0;
+  const count = entries.findIndex(({ length }) => {
+    end += length;
+    return end > bytes;
+  });
+  return count < 0 ? entries.length : count;
 }
