@@ -74,9 +74,8 @@ export class KeptFile<T extends object> {
       const truth = this.#truthOf(both);
       [this.#value, this.isChecked] = [truth?.value, truth?.hasChecksum === true];
       if (truth !== undefined || !both.some(exists)) return truth?.value;
-      // A denied access or a lack of descriptors says nothing about the content.
-      const failure = both.find((found) => found.failure !== undefined && !isUnreadable(found))?.failure;
-      throw failure ?? (await this.damaged());
+      // A read that fails says nothing about the content, and may work the next time.
+      throw both.find(({ failure }) => failure !== undefined)?.failure ?? (await this.damaged());
     });
   }
 

@@ -52,6 +52,7 @@ export class Releases implements Duty {
   /** The formats to which the directory is bound, and those that the host is writing there. */
   #boundTo: number;
   #bindingTo: number;
+  #isJoining = false;
   /** The time of the last turn. */
   #nowMs = 0;
   /** When to look again whether there is something to do. */
@@ -119,7 +120,10 @@ export class Releases implements Duty {
   /** Call this in every turn. */
   handleTurn(nowMs: number): void {
     this.#nowMs = nowMs;
-    if (nowMs < this.#lookMs) return;
+    // A joiner binds its directory as soon as it can, because only then its files have copies.
+    const wasJoining = this.#isJoining;
+    this.#isJoining = this.#log.standing.phase === "joining";
+    if (nowMs < this.#lookMs && !wasJoining) return;
     this.#lookMs = nowMs + this.#everyMs;
     const latest = this.#log.store.read("latest");
     const formats = formatsIn(latest);
