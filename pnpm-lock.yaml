@@ -1510,6 +1510,43 @@ importers:
         specifier: 'catalog:'
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
 
+  tools/disks:
+    dependencies:
+      '@sealane/crypto':
+        specifier: workspace:*
+        version: link:../../packages/crypto
+      '@sealane/ledger':
+        specifier: workspace:*
+        version: link:../../packages/ledger
+      '@sealane/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@sealane/operate':
+        specifier: workspace:*
+        version: link:../../packages/operate
+      '@sealane/sim':
+        specifier: workspace:*
+        version: link:../../packages/sim
+      '@sealane/transport':
+        specifier: workspace:*
+        version: link:../../packages/transport
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
+    devDependencies:
+      '@sealane/tidy':
+        specifier: workspace:*
+        version: link:../tidy
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      rolldown:
+        specifier: 'catalog:'
+        version: 1.2.19
+      vitest:
+        specifier: 'catalog:'
+        version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(yaml@2.9.1))
+
   tools/ledger-figures:
     dependencies:
       '@sealane/crypto':

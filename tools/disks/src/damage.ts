@@ -1,0 +1,141 @@
+/** Damages the files of nodes, remembers that, and judges by it whether a node may fail. */
+import { basename } from "node:path/posix";
+import { errorMessage } from "@sealane/wire";
+import { DATA_DIR, type Machine, type World } from "./machine.js";
+import type { StoredFile } from "./stored-file.js";
+import { Violation } from "./violation.js";
+import type { Writes } from "./writes.js";
+
+export const DAMAGE_KINDS = ["flipped bit", "zeroed block", "deleted file", "misplaced write", "bad sector"] as const;
+export type DamageKind = (typeof DAMAGE_KINDS)[number];
+
+const BLOCK_BYTES = [512, 4_096];
+const CHUNK = /\/ledger_(\d+)(-\d+)?(\.committed)?$/;
+/** The files that have two copies, and how a message names them. */
+const TWINS = [/\bstate\.(copy\.)?json/, /\bnode\.(copy\.)?private\.json/, /\bnode\.(copy\.)?json/];
+
+interface Harm {
+  readonly kind: DamageKind;
+  readonly path: string;
+  readonly file: StoredFile;
+  readonly wasLastChunk: boolean;
+  readonly atMs: number;
+}
+
+export class Damage {
+  readonly #world: World;
+  readonly #writes: Writes;
+  readonly #harms = new Map<Machine, Harm[]>();
+
+  constructor(world: World, writes: Writes) {
+    this.#world = world;
+    this.#writes = writes;
+  }
+
+  get machines(): readonly Machine[] {
+    return [...this.#harms.keys()];
+  }
+
+  get count(): number {
+    return [...this.#harms.values()].flat().length;
+  }
+
+  /** @param isAtEnd - Hits the last entries. Default: often those, and otherwise any file. */
+  inflict(machine: Machine, kind: DamageKind, isAtEnd = this.#world.random.chance(0.5)): void {
+    const { random, tell } = this.#world;
+    if (kind === "misplaced write") {
+      machine.disk.misplace = (...write) => this.#writes.damage(() => this.#misplace(machine, ...write));
+      return;
+    }
+    const path = isAtEnd ? lastChunkOf(machine) : this.#anyFile(machine);
+    if (path === undefined) return;
+    const file = machine.disk.file(path);
+    const size = file.durable.length;
+    const at = size - 1 - random.below(Math.min(size, isAtEnd ? random.pick([100, 1_500, 6_000, size]) : size));
+    tell(`${machine.name}: ${kind} in ${path} at ${at} of ${size}`);
+    this.#note(machine, kind, path, file);
+    this.#writes.damage(() => {
+      const blockBytes = random.pick(BLOCK_BYTES);
+      if (kind === "deleted file") machine.disk.lose(path);
+      else if (size === 0) return;
+      else if (kind === "bad sector") file.badAt = at;
+      else if (kind === "zeroed block") file.damage(new Uint8Array(blockBytes), at - (at % blockBytes));
+      else file.damage(Uint8Array.of((file.cached[at] ?? 0) ^ (1 << random.below(8))), at);
+    });
+  }
+
+  /**
+   * @param isAlone - The service has no other node.
+   * @throws Violation unless the damage of this machine explains why its node has failed.
+   */
+  judgeFailure(machine: Machine, error: unknown, wasRunning: boolean, isAlone: boolean): void {
+    const harms = this.#harms.get(machine) ?? [];
+    const message = errorMessage(error);
+    const hits = (twin: RegExp): number => harms.filter(({ path }) => twin.test(basename(path))).length;
+    const blamed = TWINS.find((twin) => twin.test(message) && hits(twin) === 0);
+    if (blamed !== undefined) throw new Violation("true report", `${machine.name} blames an intact file: ${message}`);
+    const isExplained = wasRunning
+      ? harms.length > 0
+      : TWINS.some((twin) => hits(twin) > 1) || harms.some((harm) => stopsStart(machine, harm, isAlone));
+    if (!isExplained) throw new Violation("starts", `${machine.name} fails without need: ${message}`);
+  }
+
+  /** @throws Violation if a node that has run for a while says nothing of an old damaged entry. */
+  judgeScrub(machine: Machine): void {
+    const { name, node, disk, startedMs } = machine;
+    if (node?.vitals?.hasScrubFailed !== false) return;
+    for (const { file, atMs } of this.#harms.get(machine) ?? []) {
+      const [path = ""] = [...disk.names].find(([, named]) => named === file) ?? [];
+      if (atMs < startedMs && CHUNK.test(path) && hasDamagedEntry(file))
+        throw new Violation("true report", `${name} does not report the damage of ${path}`);
+    }
+  }
+
+  /** The bytes land in another place, and their own place keeps what it had. */
+  #misplace(machine: Machine, path: string, file: StoredFile, bytes: Uint8Array, at: number): void {
+    const { random, tell } = this.#world;
+    const before = new Uint8Array(bytes.length);
+    before.set(file.cached.subarray(at, at + bytes.length));
+    file.write(bytes, at);
+    file.damage(before, at);
+    this.#note(machine, "misplaced write", path, file);
+    const otherPath = random.chance(0.5) ? this.#anyFile(machine) : undefined;
+    tell(
+      `${machine.name}: the write of ${bytes.length} bytes to ${path} at ${at} lands in ${otherPath ?? "free room"}`,
+    );
+    if (otherPath === undefined) return;
+    const other = machine.disk.file(otherPath);
+    other.damage(bytes, random.below(Math.ceil(other.cached.length / 512)) * 512);
+    this.#note(machine, "misplaced write", otherPath, other);
+  }
+
+  #note(machine: Machine, kind: DamageKind, path: string, file: StoredFile): void {
+    const harm = { kind, path, file, atMs: this.#world.time.elapsedMs, wasLastChunk: path === lastChunkOf(machine) };
+    this.#harms.set(machine, [...(this.#harms.get(machine) ?? []), harm]);
+  }
+
+  #anyFile({ disk }: Machine): string | undefined {
+    const paths = [...disk.names.keys()].filter((path) => path.startsWith(`${DATA_DIR}/`));
+    return paths.length === 0 ? undefined : this.#world.random.pick(paths);
+  }
+}
+
+/** A node gets over damage of its last entries, of its page file, and of one copy of a small file. */
+function stopsStart({ disk }: Machine, { kind, path, file, wasLastChunk }: Harm, isAlone: boolean): boolean {
+  const [now = path] = [...disk.names].find(([, named]) => named === file) ?? [];
+  if (now.includes("/snapshots/")) return true;
+  if (!now.includes("/ledger/")) return false;
+  return isAlone || now.includes(".committed") || kind === "bad sector" || (kind === "deleted file" && !wasLastChunk);
+}
+
+/** The header of a chunk, and the table to which it points, can be made again from its entries. */
+function hasDamagedEntry({ durable, intactBytes }: StoredFile): boolean {
+  if (intactBytes < 8) return false;
+  return intactBytes < (new DataView(durable.buffer, durable.byteOffset).getUint32(0, true) || durable.length);
+}
+
+function lastChunkOf({ disk }: Machine): string | undefined {
+  const firstOf = (path: string): number => Number(CHUNK.exec(path)?.[1]);
+  const chunks = [...disk.names.keys()].filter((path) => path.startsWith(`${DATA_DIR}/`) && CHUNK.test(path));
+  return chunks.sort((a, b) => firstOf(a) - firstOf(b)).at(-1);
+}

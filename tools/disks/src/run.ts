@@ -1,0 +1,65 @@
+/** One seeded run: a service takes writes among faults, the faults end, and the rules are checked. */
+import { nativeSuite } from "@sealane/crypto/native";
+import { simulatedKeyWrapping, simulatedSuite } from "@sealane/crypto/simulated";
+import { SeededRandom } from "@sealane/sim";
+import { errorMessage } from "@sealane/wire";
+import { finish } from "./finish.js";
+import type { World } from "./machine.js";
+import { Network } from "./network.js";
+import { Scene } from "./scene.js";
+import { foundService } from "./service.js";
+import { takeStep } from "./steps.js";
+import { type Rule, Violation } from "./violation.js";
+import { VirtualTime } from "./virtual-time.js";
+
+const STEPS = 30;
+const NODE_COUNTS = [1, 2, 3, 3, 3, 3, 3, 5];
+
+export interface Run {
+  readonly seed: number;
+  /** What happened, with the virtual time of each line. */
+  readonly story: readonly string[];
+  readonly failure: { readonly rule: Rule | "no exception"; readonly message: string } | undefined;
+  readonly counts: Readonly<Record<string, number>>;
+}
+
+export async function run(seed: number): Promise<Run> {
+  const random = new SeededRandom(seed);
+  const randomBytes = (length: number): Uint8Array => Uint8Array.from({ length }, () => random.below(256));
+  const { aead, sealingStream, openingStream } = nativeSuite;
+  const network = new Network(random);
+  const time = new VirtualTime(network.frames);
+  const story: string[] = [];
+  const world: World = {
+    random,
+    time,
+    network,
+    // A scan without secrets tells a lost sector from a ciphertext, so the cipher must be real.
+    suite: { ...simulatedSuite(randomBytes), aead, sealingStream, openingStream },
+    wrapping: simulatedKeyWrapping(randomBytes),
+    // Small limits give a short run several chunks, snapshots and checkpoints.
+    options: { snapshotEvery: random.pick([12, 40, 10_000]), cacheBytes: random.pick([16_384, 65_536, 2 ** 26]) },
+    syncsWrites: random.chance(0.5),
+    tell: (line) => void story.push(`${(time.elapsedMs / 1_000).toFixed(3).padStart(8)} ${line}`),
+  };
+  let scene: Scene | undefined;
+  const play = async (): Promise<void> => {
+    scene = new Scene(world, await foundService(world, random.pick(NODE_COUNTS)));
+    const { length } = scene.machines;
+    world.tell(`${length} nodes, bad disks: ${scene.badDisks.length}, ${JSON.stringify(world.options)}`);
+    await Promise.race([scene.failed, live(scene)]);
+  };
+  const failure = await time.run(play()).then(
+    () => undefined,
+    (error: unknown): Run["failure"] =>
+      error instanceof Violation
+        ? { rule: error.rule, message: error.message }
+        : { rule: "no exception", message: (error instanceof Error && error.stack) || errorMessage(error) },
+  );
+  return { seed, story, failure, counts: scene?.counts ?? {} };
+}
+
+async function live(scene: Scene): Promise<void> {
+  for (let step = 0; step < STEPS; step++) await takeStep(scene);
+  await finish(scene);
+}

@@ -1,0 +1,102 @@
+/** The machines of a run, and what it has done to them. */
+import type { RestoreService } from "@sealane/node";
+import { errorCode } from "@sealane/wire";
+import { Damage } from "./damage.js";
+import type { Machine, World } from "./machine.js";
+import { secretsOf } from "./service.js";
+import { Writes } from "./writes.js";
+
+/** The codes of the faults that pass. A page file that cannot be read gives the last one. */
+const PASSING = ["ENOSPC", "EIO", "storage-failed"];
+
+export class Scene {
+  readonly world: World;
+  readonly machines: readonly Machine[];
+  /** Only these get damage: none, one, or all. Each machine can crash, be full, and fail to read. */
+  readonly badDisks: readonly Machine[];
+  readonly writes: Writes;
+  readonly damage: Damage;
+  /** A power cut has left a lost sector in their ledgers, which looks like damage. */
+  readonly torn = new Set<Machine>();
+  readonly backingUp = new Set<Machine>();
+  /** What the owners of the service keep for a restore. */
+  readonly secrets: Pick<RestoreService, "serviceCertificate" | "ledgerSecrets">;
+  /** Rejects when work in the background has found a violation. */
+  readonly failed: Promise<never>;
+  readonly #events = new Map<string, number>();
+  /** Their disks have been full, or have failed to read, since their last start. */
+  readonly #hindered = new Set<Machine>();
+  #fail: (error: unknown) => void = () => {};
+
+  constructor(world: World, machines: readonly Machine[]) {
+    const { random } = world;
+    this.world = world;
+    this.machines = machines;
+    this.badDisks = random.pick([[], [random.pick(machines)], machines, machines]);
+    this.secrets = secretsOf(random.pick(machines));
+    this.writes = new Writes(world, machines);
+    this.damage = new Damage(world, this.writes);
+    this.failed = new Promise((_, reject) => {
+      this.#fail = reject;
+    });
+    for (const machine of machines)
+      machine.onFailed = (...failure) => this.background(this.#judge(machine, ...failure));
+  }
+
+  /** How often each kind of thing has happened. */
+  get counts(): Readonly<Record<string, number>> {
+    const { confirmed, kept } = this.writes;
+    const writes = { "confirmed writes": confirmed.length, "without an intact copy": confirmed.length - kept.length };
+    return { ...writes, damages: this.damage.count, ...Object.fromEntries(this.#events) };
+  }
+
+  count(what: string): void {
+    this.#events.set(what, (this.#events.get(what) ?? 0) + 1);
+  }
+
+  background(work: Promise<unknown>): void {
+    work.catch(this.#fail);
+  }
+
+  async start(machine: Machine): Promise<void> {
+    if (machine.isUp) return;
+    this.world.tell(`${machine.name} starts`);
+    if (!machine.disk.isFull && !machine.disk.failsToRead) this.#hindered.delete(machine);
+    await machine.start();
+    if (machine.node?.state().gap !== undefined) this.count("gaps");
+  }
+
+  kill(machine: Machine): void {
+    this.world.tell(`${machine.name} is killed`);
+    machine.kill();
+  }
+
+  cutPower(machines: readonly Machine[]): void {
+    for (const machine of machines) {
+      const torn = machine.cutPower();
+      this.world.tell(`${machine.name} loses power${torn.length > 0 ? `, which tears ${torn.join(", ")}` : ""}`);
+      if (torn.some((path) => path.includes("/ledger/"))) this.torn.add(machine);
+    }
+    this.count("power cuts");
+    this.writes.checkDisks();
+  }
+
+  hinder(machine: Machine, how: "isFull" | "failsToRead", forMs: number): void {
+    this.world.tell(`the disk of ${machine.name} ${how === "isFull" ? "is full" : "fails to read"} for ${forMs} ms`);
+    this.#hindered.add(machine);
+    machine.disk[how] = true;
+    this.world.time.after(forMs, () => {
+      machine.disk[how] = false;
+    });
+  }
+
+  async #judge(machine: Machine, error: unknown, wasRunning: boolean): Promise<void> {
+    if (this.#hindered.has(machine) && isPassing(error)) return;
+    this.count(wasRunning ? "stops for damage" : "refused starts");
+    this.damage.judgeFailure(machine, error, wasRunning, this.machines.length === 1);
+  }
+}
+
+function isPassing(error: unknown): boolean {
+  return error instanceof Error && (PASSING.includes(errorCode(error) ?? "") || isPassing(error.cause));
+}

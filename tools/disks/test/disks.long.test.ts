@@ -1,0 +1,21 @@
+import { expect, test } from "vitest";
+import { runSeeds } from "./support.js";
+
+const first = 1 + 10_000 * (Number(process.env.SEALANE_SEED ?? 1) - 1);
+
+test("nodes on faulty disks keep every rule, and meet each kind of case", async () => {
+  const { status, output } = await runSeeds(["--seeds", `${first}..${first + 149}`]);
+  expect(output).toContain("150 of 150 runs kept every rule");
+  expect(status).toBe(0);
+  const cases = ["damages", "power cuts", "gaps", "backups", "backups that fail", "restores", "recoveries"];
+  for (const what of [...cases, "refused recoveries", "services that wait for a damaged node"])
+    expect(output).toMatch(new RegExp(`^ *[1-9]\\d*  ${what}$`, "m"));
+}, 900_000);
+
+test("a seed decides the whole run", async () => {
+  const { output: both } = await runSeeds(["--seeds", `${first}..${first + 1}`, "--story"]);
+  const { output: second } = await runSeeds(["--seeds", `${first + 1}`, "--story"]);
+  const story = second.split("\n").filter((line) => /^ *\d+\.\d{3} /.test(line));
+  expect(story.length).toBeGreaterThan(30);
+  expect(both).toContain(story.join("\n"));
+}, 120_000);
