@@ -10,6 +10,8 @@ export const DAMAGE_KINDS = ["flipped bit", "zeroed block", "deleted file", "mis
 export type DamageKind = (typeof DAMAGE_KINDS)[number];
 
 const BLOCK_BYTES = [512, 4_096];
+/** So many bytes on each side of a flipped bit occur in no intact file. */
+const AROUND_BYTES = 64;
 const CHUNK = /\/ledger_(\d+)(-\d+)?(\.committed)?$/;
 /** The files that have two copies, and how a message names them. */
 const TWINS = [/\bstate\.(copy\.)?json/, /\bnode\.(copy\.)?private\.json/, /\bnode\.(copy\.)?json/];
@@ -25,6 +27,7 @@ interface Harm {
 export class Damage {
   readonly #world: World;
   readonly #writes: Writes;
+  readonly #flipped: Buffer[] = [];
   readonly #harms = new Map<Machine, Harm[]>();
 
   constructor(world: World, writes: Writes) {
@@ -60,8 +63,15 @@ export class Damage {
       else if (size === 0) return;
       else if (kind === "bad sector") file.badAt = at;
       else if (kind === "zeroed block") file.damage(new Uint8Array(blockBytes), at - (at % blockBytes));
-      else file.damage(Uint8Array.of((file.cached[at] ?? 0) ^ (1 << random.below(8))), at);
+      else this.#flip(path, file, at, random.below(8));
     });
+  }
+
+  /** @throws Violation if these bytes have a flipped bit of a ledger or a snapshot. */
+  judgeSent(host: string, bytes: Uint8Array): void {
+    const sent = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    if (this.#flipped.some((around) => sent.includes(around)))
+      throw new Violation("quiet", `${host} sends damaged bytes to another node`);
   }
 
   /**
@@ -84,11 +94,20 @@ export class Damage {
   judgeScrub(machine: Machine): void {
     const { name, node, disk, startedMs } = machine;
     if (node?.vitals?.hasScrubFailed !== false) return;
-    for (const { file, atMs } of this.#harms.get(machine) ?? []) {
+    const lastHarmsMs = new Map(this.#harms.get(machine)?.map(({ file, atMs }) => [file, atMs]));
+    for (const [file, atMs] of lastHarmsMs) {
       const [path = ""] = [...disk.names].find(([, named]) => named === file) ?? [];
       if (atMs < startedMs && CHUNK.test(path) && hasDamagedEntry(file))
         throw new Violation("true report", `${name} does not report the damage of ${path}`);
     }
+  }
+
+  #flip(path: string, file: StoredFile, at: number, bit: number): void {
+    file.damage(Uint8Array.of((file.cached[at] ?? 0) ^ (1 << bit)), at);
+    const around = Buffer.from(file.cached.slice(Math.max(0, at - AROUND_BYTES), at + AROUND_BYTES));
+    // No tag covers this bit of an entry's flags. Only its receiver notices it, at the next signature.
+    const isChecked = /\/(ledger|snapshots)\//.test(path) && bit !== 1;
+    if (isChecked && around.length > AROUND_BYTES) this.#flipped.push(around);
   }
 
   /** The bytes land in another place, and their own place keeps what it had. */

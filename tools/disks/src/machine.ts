@@ -40,6 +40,7 @@ export class Machine {
   startedMs = 0;
   /** Hears why a node has refused to start, or has stopped by itself. */
   onFailed: (error: unknown, wasRunning: boolean) => void = () => {};
+  onEvent: (event: NodeEvent) => void = () => {};
   readonly #world: World;
   #process: ProcessClock | undefined;
   /** Programs beside the node, such as a backup. */
@@ -146,7 +147,9 @@ export class Machine {
     };
   }
 
-  #observe({ type, atMs: _, ...details }: NodeEvent): void {
+  #observe(event: NodeEvent): void {
+    const { type, atMs: _, ...details } = event;
+    this.onEvent(event);
     const isTold = !["synced", "appended", "exchange", "channel", "clock", "rejected"].includes(type);
     if (isTold) this.#world.tell(`  ${this.name} ${type} ${JSON.stringify(details)}`);
   }

@@ -18,8 +18,10 @@ export interface Reply {
 
 export class Network {
   readonly frames: ResettableNetwork;
-  /** Of all frames so far. */
+  /** Between all nodes, so far. */
   sentBytes = 0;
+  /** Sees all bytes that a node sends to another. */
+  onSent: (host: string, bytes: Uint8Array) => void = () => {};
   readonly #listening = new Map<string, { readonly nodeId: NodeId; readonly handlers: PortHandlers }>();
   /** No other machine reaches this one. Clients do. */
   #isolated: string | undefined;
@@ -37,7 +39,7 @@ export class Network {
     return {
       setPeer: (id, address) => transport.setPeer(id, address),
       send: (to, type, parts) => {
-        for (const { length } of parts) this.sentBytes += length;
+        for (const part of parts) this.#count(host, part);
         return transport.send(to, type, parts);
       },
     };
@@ -97,9 +99,15 @@ export class Network {
       if (from !== url.hostname && [from, url.hostname].includes(this.#isolated ?? "")) return;
       clock.after(REQUEST_MS, async () => {
         const reply = await this.serve(url.hostname, { ...request, remoteAddress: "192.0.2.1" });
+        for (const piece of reply?.pieces ?? []) this.#count(url.hostname, piece);
         clock.after(REQUEST_MS, () => arrive(reply));
       });
     });
+  }
+
+  #count(host: string, bytes: Uint8Array): void {
+    this.sentBytes += bytes.length;
+    this.onSent(host, bytes);
   }
 }
 

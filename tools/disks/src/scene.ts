@@ -1,9 +1,10 @@
 /** The machines of a run, and what it has done to them. */
-import type { RestoreService } from "@sealane/node";
+import type { NodeEvent, RestoreService } from "@sealane/node";
 import { errorCode } from "@sealane/wire";
 import { Damage } from "./damage.js";
 import type { Machine, World } from "./machine.js";
 import { secretsOf } from "./service.js";
+import { Violation } from "./violation.js";
 import { Writes } from "./writes.js";
 
 /** The codes of the faults that pass. A page file that cannot be read gives the last one. */
@@ -39,8 +40,11 @@ export class Scene {
     this.failed = new Promise((_, reject) => {
       this.#fail = reject;
     });
-    for (const machine of machines)
-      machine.onFailed = (...failure) => this.background(this.#judge(machine, ...failure));
+    world.network.onSent = (host, bytes) => this.#judge(() => this.damage.judgeSent(host, bytes));
+    for (const machine of machines) {
+      machine.onFailed = (error, wasRunning) => this.#judge(() => this.#judgeFailure(machine, error, wasRunning));
+      machine.onEvent = (event) => this.#judge(() => this.#judgeEvent(machine, event));
+    }
   }
 
   /** How often each kind of thing has happened. */
@@ -90,7 +94,26 @@ export class Scene {
     });
   }
 
-  async #judge(machine: Machine, error: unknown, wasRunning: boolean): Promise<void> {
+  /** A node calls the judges, and must not catch what they throw. */
+  #judge(judge: () => void): void {
+    try {
+      judge();
+    } catch (violation) {
+      this.#fail(violation);
+    }
+  }
+
+  /** A crash may make a node replay its ledger, but it leaves no file that looks damaged. */
+  #judgeEvent(machine: Machine, event: NodeEvent): void {
+    if (this.damage.machines.includes(machine) || this.#hindered.has(machine)) return;
+    const isAlarm =
+      (event.type === "rebuilding" && event.why.startsWith("its page")) ||
+      (event.type === "problem" && /^(trust|verify) /.test(event.what)) ||
+      (event.type === "snapshot-skipped" && !event.why.includes("ahead of the ledger"));
+    if (isAlarm) throw new Violation("true report", `${machine.name} has no damage, but says ${JSON.stringify(event)}`);
+  }
+
+  #judgeFailure(machine: Machine, error: unknown, wasRunning: boolean): void {
     if (this.#hindered.has(machine) && isPassing(error)) return;
     this.count(wasRunning ? "stops for damage" : "refused starts");
     this.damage.judgeFailure(machine, error, wasRunning, this.machines.length === 1);

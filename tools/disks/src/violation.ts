@@ -7,11 +7,11 @@ export type Rule =
   | "true success"
   /** A node stops, or refuses to start, only for damage that it cannot get over. */
   | "starts"
-  /** A message blames no file that is intact, and damage is reported. */
+  /** A node reports damage, and blames no file that is intact. */
   | "true report"
   /** The service commits and all nodes catch up, unless it must wait for a damaged node. */
   | "progress"
-  /** No refusal leads to an endless resend. */
+  /** No damaged entry leaves a node, and no refusal leads to an endless resend. */
   | "quiet";
 
 export class Violation extends Error {
