@@ -12,21 +12,20 @@ import {
 import type { SeededRandom } from "@sealane/sim";
 import type { NodeId } from "@sealane/wire";
 import type { Network, Reply } from "./network.js";
-import { blockingDisk, localDisk } from "./system-calls.js";
+import { blockingDisk, type Caller, localDisk } from "./system-calls.js";
 import { VirtualDisk } from "./virtual-disk.js";
 import type { ProcessClock, VirtualTime } from "./virtual-time.js";
 
 export const DATA_DIR = "/node";
 
 /** What all machines of a run share. */
-export interface World {
+export interface World extends Pick<Caller, "syncsWrites" | "syncMsMax"> {
   readonly random: SeededRandom;
   readonly time: VirtualTime;
   readonly network: Network;
   readonly suite: CryptoSuite;
   readonly wrapping: KeyWrapping;
   readonly options: Partial<NodeOptions>;
-  readonly syncsWrites: boolean;
   /** Adds a line to the story of the run. */
   tell(line: string): void;
 }
@@ -115,8 +114,8 @@ export class Machine {
   }
 
   #environment(clock: ProcessClock): Environment {
-    const { random, suite, wrapping, network, syncsWrites } = this.#world;
-    const caller = { clock, random, syncsWrites };
+    const { random, suite, wrapping, network } = this.#world;
+    const caller = { ...this.#world, clock };
     return {
       disk: localDisk(this.disk, caller),
       blockingDisk: blockingDisk(this.disk, caller),

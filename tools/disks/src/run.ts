@@ -40,6 +40,8 @@ export async function run(seed: number): Promise<Run> {
     // Small limits give a short run several chunks, snapshots and checkpoints.
     options: { snapshotEvery: random.pick([12, 40, 10_000]), cacheBytes: random.pick([16_384, 65_536, 2 ** 26]) },
     syncsWrites: random.chance(0.5),
+    // With slow syncs, a power cut finds unsynced entries on all nodes at once.
+    syncMsMax: random.pick([2, 4, 30]),
     tell: (line) => void story.push(`${(time.elapsedMs / 1_000).toFixed(3).padStart(8)} ${line}`),
   };
   let scene: Scene | undefined;

@@ -10,6 +10,8 @@ import { Writes } from "./writes.js";
 /** The codes of the faults that pass. A page file that cannot be read gives the last one. */
 const PASSING = ["ENOSPC", "EIO", "storage-failed"];
 
+type Hindrance = "isFull" | "failsToRead";
+
 export class Scene {
   readonly world: World;
   readonly machines: readonly Machine[];
@@ -26,7 +28,7 @@ export class Scene {
   readonly failed: Promise<never>;
   readonly #events = new Map<string, number>();
   /** Their disks have been full, or have failed to read, since their last start. */
-  readonly #hindered = new Set<Machine>();
+  readonly #hindered = new Map<Machine, Set<Hindrance>>();
   #fail: (error: unknown) => void = () => {};
 
   constructor(world: World, machines: readonly Machine[]) {
@@ -85,9 +87,9 @@ export class Scene {
     this.writes.checkDisks();
   }
 
-  hinder(machine: Machine, how: "isFull" | "failsToRead", forMs: number): void {
+  hinder(machine: Machine, how: Hindrance, forMs: number): void {
     this.world.tell(`the disk of ${machine.name} ${how === "isFull" ? "is full" : "fails to read"} for ${forMs} ms`);
-    this.#hindered.add(machine);
+    this.#hindered.set(machine, new Set(this.#hindered.get(machine)).add(how));
     machine.disk[how] = true;
     this.world.time.after(forMs, () => {
       machine.disk[how] = false;
@@ -105,7 +107,7 @@ export class Scene {
 
   /** A crash may make a node replay its ledger, but it leaves no file that looks damaged. */
   #judgeEvent(machine: Machine, event: NodeEvent): void {
-    if (this.damage.machines.includes(machine) || this.#hindered.has(machine)) return;
+    if (this.damage.machines.includes(machine) || this.#hindered.get(machine)?.has("failsToRead")) return;
     const isAlarm =
       (event.type === "rebuilding" && event.why.startsWith("its page")) ||
       (event.type === "problem" && /^(trust|verify) /.test(event.what)) ||

@@ -28,7 +28,7 @@ import { Violation } from "./violation.js";
 
 /** A node answers a write after three seconds at the latest. */
 const ANSWER_MS_MAX = 4_000;
-const SETTLED_MS = 500;
+const SETTLED_MS = 1_000;
 const FOUNDING_MS_MAX = 30_000;
 
 export interface Answered {

@@ -20,6 +20,8 @@ const STEPS: readonly (readonly [Step, number])[] = [
   [hinder, 1],
   [isolate, 1],
   [outvoteGoodCopy, 1],
+  [catchUpFromDamage, 1],
+  [writeToFullDisk, 1],
   [backUp, 2],
   [continueFromCopy, 1],
 ];
@@ -84,7 +86,7 @@ async function cutPowerInWork(scene: Scene): Promise<void> {
   });
   scene.background(random.chance(0.7) ? write(scene) : comeBack(scene));
   await time.within(ELECTION_MS, struck);
-  await time.sleep(random.pick([0, 0, 1, 2]));
+  await time.sleep(random.pick([0, 0, 1, 2, 5]));
   for (const { disk } of machines) disk.onChange = () => {};
   if (isPower) scene.cutPower(machines);
   else for (const machine of machines) scene.kill(machine);
@@ -96,7 +98,7 @@ function damage({ world: { random }, badDisks, damage }: Scene): void {
 
 function hinder(scene: Scene): void {
   const { random } = scene.world;
-  scene.hinder(random.pick(scene.machines), random.pick(["isFull", "isFull", "failsToRead"]), random.pick([50, 3_000]));
+  scene.hinder(random.pick(scene.machines), random.pick(["isFull", "failsToRead"]), random.pick([50, 3_000]));
 }
 
 function isolate({ world: { random, network, time, tell }, machines }: Scene): void {
@@ -126,6 +128,28 @@ async function outvoteGoodCopy(scene: Scene): Promise<void> {
     for (const machine of machines.slice(1)) scene.kill(machine);
     await comeBack(scene, machines.slice(1));
   }
+  await write(scene);
+}
+
+/** A node misses writes, and the others must send them from disks that may be damaged by then. */
+async function catchUpFromDamage(scene: Scene): Promise<void> {
+  const lagging = scene.world.random.pick(scene.machines);
+  const others = scene.machines.filter((machine) => machine !== lagging);
+  scene.kill(lagging);
+  await comeBack(scene, others);
+  await write(scene);
+  await scene.world.time.sleep(100);
+  const primary = others.find(({ node }) => node?.state().role === "primary");
+  if (primary !== undefined && scene.badDisks.includes(primary)) scene.damage.inflict(primary, "flipped bit", true);
+  await comeBack(scene);
+  await scene.world.time.sleep(500);
+}
+
+async function writeToFullDisk(scene: Scene): Promise<void> {
+  const { random, time } = scene.world;
+  scene.background(write(scene));
+  await time.sleep(random.below(30));
+  scene.hinder(random.pick(scene.machines), "isFull", random.pick([50, 2_000]));
   await write(scene);
 }
 

@@ -9,17 +9,17 @@ import type { StoredFile } from "./stored-file.js";
 import { systemError, type VirtualDisk } from "./virtual-disk.js";
 
 const CALL_MS = 1 / 16;
-/** A sync takes from one to this many ms. */
-const SYNC_MS_MAX = 4;
 
 export interface Caller {
   readonly clock: Clock;
   readonly random: SeededRandom;
   /** Whether its system offers files that sync each write, as Linux does. */
   readonly syncsWrites: boolean;
+  /** A sync takes from one to this many ms. */
+  readonly syncMsMax: number;
 }
 
-export function localDisk(disk: VirtualDisk, { clock, random, syncsWrites: offersSync }: Caller): LocalDisk {
+export function localDisk(disk: VirtualDisk, { clock, random, syncsWrites: offersSync, syncMsMax }: Caller): LocalDisk {
   function call<T>(effect: () => T): Promise<T> {
     return new Promise((resolve, reject) => {
       try {
@@ -34,7 +34,7 @@ export function localDisk(disk: VirtualDisk, { clock, random, syncsWrites: offer
   /** A process that is killed before the end leaves its bytes unsynced. */
   function synced(effect: () => void): Promise<void> {
     return new Promise((resolve) => {
-      clock.after(1 + random.below(SYNC_MS_MAX), () => {
+      clock.after(1 + random.below(syncMsMax), () => {
         effect();
         resolve();
       });
@@ -81,7 +81,7 @@ export function localDisk(disk: VirtualDisk, { clock, random, syncsWrites: offer
   };
 }
 
-export function blockingDisk(disk: VirtualDisk, { clock, random }: Caller): BlockingDisk {
+export function blockingDisk(disk: VirtualDisk, { clock, random, syncMsMax }: Caller): BlockingDisk {
   const open = new Map<number, { readonly path: string; readonly file: StoredFile }>();
   let lastDescriptor = 2;
 
@@ -112,7 +112,7 @@ export function blockingDisk(disk: VirtualDisk, { clock, random }: Caller): Bloc
     ftruncateSync: (descriptor, size) => behind(descriptor).file.truncate(size),
     fdatasync(descriptor, done) {
       const { file } = behind(descriptor);
-      clock.after(1 + random.below(SYNC_MS_MAX), () => {
+      clock.after(1 + random.below(syncMsMax), () => {
         file.sync();
         done(null);
       });

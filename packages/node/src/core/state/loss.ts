@@ -72,13 +72,23 @@ export function lossError(replay: Replay, { through, why }: Loss, purpose: Purpo
   const first = replay.state.ledger.lastSeqno + 1;
   const entries = through.seqno > first ? `the entries ${first} to ${through.seqno}` : `entry ${first}`;
   const what = through.seqno < first ? "is damaged" : `has lost ${entries}`;
+  return damagedError(replay, `${what}: ${why}`, purpose);
+}
+
+/** A recovery would drop for good what another node may still have. */
+export function doubtError(replay: Replay): FaultError {
+  const what = `may have lost confirmed writes after entry ${replay.state.ledger.lastSeqno}`;
+  return damagedError(replay, `${what}, because its end was torn by a power cut, or damaged.`, "recover");
+}
+
+function damagedError(replay: Replay, what: string, purpose: Purpose): FaultError {
   const other =
     purpose === "recover" && replay.hardState.hasPeers !== false ? "Recover from another node, or put" : "Put";
   const signed = replay.lastSignatures.at(-1);
   const restore = "`sealane ledger recover-secrets`, and then to `sealane restore` with a new --data-dir and --to";
   const accept = signed ? ` To accept the loss, give this directory to ${restore} ${formatTxId(signed)}.` : "";
   const ways = `${other} a good copy of the ledger files back, or restore a backup.${accept}`;
-  return new FaultError("ledger-damaged", `The ledger of this node ${what}: ${why} Nothing was changed. ${ways}`);
+  return new FaultError("ledger-damaged", `The ledger of this node ${what} Nothing was changed. ${ways}`);
 }
 
 /**

@@ -11,7 +11,7 @@ import { equalBytes, type NodeId, seqno, view } from "@sealane/wire";
 import { FaultError, unlessThrown } from "../../base/errors.js";
 import { decodeCarried } from "./carried.js";
 import { THIS_RELEASE } from "./formats.js";
-import { lossError, lossIn, withGap } from "./loss.js";
+import { doubtError, lossError, lossIn, withGap } from "./loss.js";
 import { type HardState, Replay, type ReplayKeys } from "./replay.js";
 import type { StartSnapshot } from "./snapshot-state.js";
 
@@ -177,11 +177,13 @@ export class Restart<Snapshot extends StoredSnapshot> {
     // The record of an earlier release does not say that, so what is left of the ledger must.
     const hasPeers =
       hardState?.hasPeers ?? (voters.length === 0 ? hasJoined : voters.flat().some((each) => each !== id));
+    const isInDoubt = end !== undefined && mayLackEntries(end);
     if (keepsGap && hasPeers && hardState !== undefined && !isRecovery) {
-      if (loss !== undefined || (end !== undefined && mayLackEntries(end)))
-        replay.handleLoss(withGap(replay, loss, release.name));
+      if (loss !== undefined || isInDoubt) replay.handleLoss(withGap(replay, loss, release.name));
     } else if (loss !== undefined) {
       throw lossError(replay, { ...loss, why: `${loss.why}.${this.#skipped.join("")}` }, this.#purpose);
+    } else if (isRecovery && hasPeers && (isInDoubt || hardState?.gap !== undefined)) {
+      throw doubtError(replay);
     }
     return ahead;
   }
