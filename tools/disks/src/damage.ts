@@ -21,7 +21,8 @@ interface Harm {
   readonly path: string;
   readonly file: StoredFile;
   readonly wasLastChunk: boolean;
-  readonly atMs: number;
+  /** The number of the start after which it came. */
+  readonly start: number;
 }
 
 export class Damage {
@@ -84,20 +85,20 @@ export class Damage {
     const hits = (twin: RegExp): number => harms.filter(({ path }) => twin.test(basename(path))).length;
     const blamed = TWINS.find((twin) => twin.test(message) && hits(twin) === 0);
     if (blamed !== undefined) throw new Violation("true report", `${machine.name} blames an intact file: ${message}`);
-    const isExplained = wasRunning
-      ? harms.length > 0
-      : TWINS.some((twin) => hits(twin) > 1) || harms.some((harm) => stopsStart(machine, harm, isAlone));
+    const isExplained =
+      harms.some((harm) => wasRunning || harm.start === machine.starts || stopsStart(machine, harm, isAlone)) ||
+      TWINS.some((twin) => hits(twin) > 1);
     if (!isExplained) throw new Violation("starts", `${machine.name} fails without need: ${message}`);
   }
 
   /** @throws Violation if a node that has run for a while says nothing of an old damaged entry. */
   judgeScrub(machine: Machine): void {
-    const { name, node, disk, startedMs } = machine;
+    const { name, node, disk, starts } = machine;
     if (node?.vitals?.hasScrubFailed !== false) return;
-    const lastHarmsMs = new Map(this.#harms.get(machine)?.map(({ file, atMs }) => [file, atMs]));
-    for (const [file, atMs] of lastHarmsMs) {
+    const lastHarms = new Map(this.#harms.get(machine)?.map(({ file, start }) => [file, start]));
+    for (const [file, start] of lastHarms) {
       const [path = ""] = [...disk.names].find(([, named]) => named === file) ?? [];
-      if (atMs < startedMs && CHUNK.test(path) && hasDamagedEntry(file))
+      if (start < starts && CHUNK.test(path) && hasDamagedEntry(file))
         throw new Violation("true report", `${name} does not report the damage of ${path}`);
     }
   }
@@ -129,7 +130,7 @@ export class Damage {
   }
 
   #note(machine: Machine, kind: DamageKind, path: string, file: StoredFile): void {
-    const harm = { kind, path, file, atMs: this.#world.time.elapsedMs, wasLastChunk: path === lastChunkOf(machine) };
+    const harm = { kind, path, file, start: machine.starts, wasLastChunk: path === lastChunkOf(machine) };
     this.#harms.set(machine, [...(this.#harms.get(machine) ?? []), harm]);
   }
 

@@ -35,8 +35,7 @@ export class Machine {
   readonly disk = new VirtualDisk();
   /** Set once the node has started, until its process ends. */
   node: RunningNode | undefined;
-  /** When its last process began. */
-  startedMs = 0;
+  starts = 0;
   /** Hears why a node has refused to start, or has stopped by itself. */
   onFailed: (error: unknown, wasRunning: boolean) => void = () => {};
   onEvent: (event: NodeEvent) => void = () => {};
@@ -73,7 +72,7 @@ export class Machine {
     const { time, options: shared, tell } = this.#world;
     const clock = time.newProcess();
     this.#process = clock;
-    this.startedMs = time.elapsedMs;
+    this.starts += 1;
     const [node, api] = [1, 2].map((port) => ({ host: this.name, port }));
     const observer = (event: NodeEvent): void => this.#observe(event);
     const options = { ...shared, dataDir: DATA_DIR, service, observer, observeTraffic: false };

@@ -30,7 +30,10 @@ test("the bundle keeps every rule without a fault", async () => {
 });
 
 test.for(DISK_FAULTS)("a run finds the fault $name", async (fault, { annotate }) => {
-  const [found] = /^seed \d+ breaks the rule "(?!no exception).*/m.exec(await runWith(fault, "1..400")) ?? [];
+  const output = await runWith(fault, "1..400");
+  const [found, seed] = /^seed (\d+) breaks the rule "(?!no exception).*/m.exec(output) ?? [];
   expect(found, fault.what).toBeDefined();
+  // Otherwise the run would have found another fault than the planted one.
+  expect((await runSeeds(["--seeds", seed])).output).toContain("1 of 1 runs kept every rule");
   await annotate(found.slice(0, 200));
 });

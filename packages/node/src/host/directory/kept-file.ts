@@ -208,7 +208,8 @@ function isUnreadable({ failure }: Found<unknown>): boolean {
  * fault in the copy leaves either its checksum or its content as it was.
  */
 function contradicts(copy: string, original: unknown): boolean {
-  const checksum = /"sha256": "([0-9a-f]{64})"/.exec(copy)?.[1];
+  // A misplaced write may have left the checksum of another file further up.
+  const checksum = /"sha256": "([0-9a-f]{64})"\n\}\n$/.exec(copy)?.[1];
   const content = jsonText(original).slice(0, -"\n}\n".length);
   return checksum !== undefined && checksum !== checksumOf(original) && !copy.startsWith(content);
 }
