@@ -126,9 +126,10 @@ test("a primary that finds damage hands over, and takes no snapshot of its own",
   const options = { cacheBytes, electionTimeoutMs: 1_000 };
   const first = await found(options);
   const second = await joined(first, options);
-  for (let count = 0; count < 6; count++) await put(await leaderOf([first, second]), `key-${count}`);
+  // A start would notice damage in the open chunk. So these writes fill a chunk.
+  for (let count = 0; count < 8; count++) await put(await leaderOf([first, second]), "key", `${count}`.repeat(900_000));
   await Promise.all([first.node.stop(), second.node.stop()]);
-  await flip(join(first.dir, "ledger", "ledger_1"), () => 1_000);
+  await flip(join(first.dir, "ledger", await chunkOf(join(first.dir, "ledger"), "2.1")), () => 1_000);
 
   // The healthy node would wait for minutes before it stood for election by itself.
   const damaged = await resume(first.dir, options);
