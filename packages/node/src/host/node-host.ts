@@ -106,7 +106,8 @@ export class NodeHost {
       onBound: (formats) => this.handle({ type: "bound", formats }),
       onSynced: (durationMs) => observer?.({ type: "synced", durationMs, atMs: this.#clock.nowMs() }),
       onFailed: this.#fail,
-      hasPeers: () => core.replication.activeNodes.join() !== site.keys.id,
+      // The ledger of a restore still names its earlier node.
+      hasPeers: () => site.settings.isEmbedded !== true && core.replication.activeNodes.join() !== site.keys.id,
     });
     site.dataDir.room.watch((state, freeBytes, lacksDescriptors) => {
       observer?.({
