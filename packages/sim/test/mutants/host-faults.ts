@@ -20,8 +20,8 @@ export const HOST_FAULTS: readonly Fault[] = [
     "an attested node gets a quote for the key in its directory",
     [
       DATA_DIR,
-      "    this.keyFiles = ",
-      "    this.planted = new KeyFiles(this.#files, environment.suite, this.#problems);\n    this.keyFiles = ",
+      "    this.keyFiles =",
+      "    this.planted = new KeyFiles(this.#files, environment.suite, this.#problems);\n    this.keyFiles =",
     ],
     [SURVEY, "const { path, keyFiles } = dataDir;", "const { path, planted: keyFiles } = dataDir;"],
     ["node/src/host/start-node.ts", "attestedKeys(attestation, curve)", "attestedKeys(attestation, curve, own?.keys)"],
