@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import { connect } from "@sealane/client";
+import { settled } from "@sealane/tidy/settled";
 import { expect, test } from "vitest";
 import { finished, MAIN } from "./command.js";
 import { command } from "./fake-io.js";
@@ -17,8 +18,8 @@ test("a kept root and --contains each catch a fork and a cut-off end", async () 
   for (const copy of ["b", "old"]) await cp(at("a"), at(copy), { recursive: true });
 
   const honest = await run(at("a"), "start");
-  // A read waits for the first signature of the view, so both forks give their write the same id.
-  await honest.client.get("k");
+  // Both forks sign their view first, so they give their write the same id.
+  await settled(honest.client);
   const { txId } = await honest.client.put("k", 100);
   const auditor = honest.auditor();
   await auditor.check();
@@ -28,7 +29,7 @@ test("a kept root and --contains each catch a fork and a cut-off end", async () 
   const saved = await readFile(at("root.txt"), "utf8");
 
   const other = await run(at("b"), "start");
-  await other.client.get("k");
+  await settled(other.client);
   await expect(other.auditor(saved).check()).rejects.toMatchObject({ name: "ContradictionError", code: "cut-off" });
   expect((await other.client.put("k", 999)).txId).toBe(txId);
   await expect(other.auditor(saved).check()).rejects.toMatchObject({ code: "forked" });

@@ -9,7 +9,7 @@ import { FRAME_HEADER_BYTES } from "@sealane/wire/messages";
 import { expect, onTestFinished, test } from "vitest";
 import { command } from "./fake-io.js";
 import { HOST } from "./listen.js";
-import { newDirectory, type RunningNode, run, threeNodes } from "./service.js";
+import { newDirectory, type RunningNode, run, settledNodes, threeNodes } from "./service.js";
 
 const PATIENT = ["--election-timeout", "600000"];
 const LONG = { timeout: 240_000 };
@@ -22,14 +22,10 @@ async function stateOf({ client }: RunningNode) {
   return { role, view, primary };
 }
 
-/** Waits until each node knows all others, and reaches the primary. */
+/** Waits until all nodes are voters, and know the last commit. */
 async function settle(nodes: readonly RunningNode[]): Promise<void> {
-  for (const { client } of nodes) {
-    const trusted = async () => (await client.state()).nodes.filter(({ status }) => status === "trusted").length;
-    await expect.poll(trusted, SOON).toBe(nodes.length);
-    await client.put("before", 1);
-    await client.get("before");
-  }
+  for (const { client } of nodes) await expect.poll(async () => (await client.state()).phase, SOON).toBe("active");
+  await settledNodes(...nodes);
 }
 
 /** Carries the connections to one node, and resets those of the node that is `barred`. */

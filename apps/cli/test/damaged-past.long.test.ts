@@ -1,9 +1,11 @@
 /** What the commands say about a node with one wrong bit in an old chunk. */
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { startNode } from "@sealane/node";
+import { damageEntry } from "@sealane/tidy/damage";
+import { settled } from "@sealane/tidy/settled";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { run } from "../src/cli.js";
 import { FakeIo } from "./fake-io.js";
@@ -25,11 +27,7 @@ async function damagedNode() {
   await node.stop();
   const ledger = join(options.dataDir, "ledger");
   const name = (await readdir(ledger)).find((each) => each.startsWith("ledger_1-"));
-  async function flip() {
-    const bytes = await readFile(join(ledger, name));
-    bytes[1_000] ^= 1;
-    await writeFile(join(ledger, name), bytes);
-  }
+  const flip = () => damageEntry(ledger, 1, "value");
   await flip();
   return { dir, options, name, flip };
 }
@@ -37,9 +35,7 @@ async function damagedNode() {
 async function resumed(options) {
   const node = await startNode({ ...options, service: { type: "resume" } });
   onTestFinished(() => node.stop());
-  await node.ready;
-  // A node is ready before it has won its election, and until then `status` fails for that reason.
-  await vi.waitUntil(() => node.state().role === "primary", 60_000);
+  await settled(node);
   const status = (...flags) =>
     command("status", "--url", node.apiUrl, "--service-cert", join(options.dataDir, "service.pem"), ...flags);
   return { node, status };

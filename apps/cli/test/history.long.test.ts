@@ -1,9 +1,10 @@
 /** `sealane history` after a restore, and on the files of a ledger. */
-import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { connect } from "@sealane/client";
 import { startNode } from "@sealane/node";
+import { damageEntry } from "@sealane/tidy/damage";
 import { beforeAll, expect, test, vi } from "vitest";
 import { command } from "./fake-io.js";
 import { HOST } from "./listen.js";
@@ -110,15 +111,7 @@ test("a ledger without its beginning gives only a later range, and only if that 
 });
 
 test.each([
-  [
-    "a changed byte",
-    "node",
-    async (chunks) => {
-      const bytes = await readFile(chunks[0].file);
-      bytes[bytes.length >> 1] ^= 1;
-      await writeFile(chunks[0].file, bytes);
-    },
-  ],
+  ["a changed byte", "node", ([{ file, first }]) => damageEntry(dirname(file), first + 2, "value")],
   ["a missing chunk", "node", (chunks) => rm(chunks[1].file)],
   ["a missing end", "node", (chunks) => Promise.all(chunks.slice(1).map(({ file }) => rm(file)))],
 ])("a ledger with %s gives no history", async (what, name, damage) => {

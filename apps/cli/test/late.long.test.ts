@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { startCluster } from "@sealane/node/testing";
+import { settled } from "@sealane/tidy/settled";
 import { expect, onTestFinished, test } from "vitest";
 import { askLateness } from "../src/late-nodes.js";
 import { command, ONE_LINE } from "./fake-io.js";
@@ -47,6 +48,7 @@ test("a late backup shows how far it is, and leaves the service no node to spare
   const status = ({ apiUrl }, ...flags) =>
     command(["status", "--url", apiUrl, "--service-cert", join(dir, "node0", "service.pem"), ...flags]);
   const headline = (node) => async () => (await status(node)).out[0];
+  await settled(...cluster.nodes);
   await expect.poll(headline(other)).toBe("service:     can commit");
 
   const release = hold();
@@ -68,6 +70,18 @@ test("a late backup shows how far it is, and leaves the service no node to spare
   await expect.poll(headline(primary)).toMatch(/^service: +writes wait for a late node: 1 of 3 nodes keeps up/);
   release();
   await expect.poll(headline(primary)).toContain("can commit, but has no node to spare");
+
+  // This time the backup lacks no committed entry, because nothing can commit without it.
+  await settled(primary, late);
+  const releaseAgain = hold();
+  const waiting = client.put("ship", "later");
+  for (const node of [primary, late]) await expect.poll(() => node.state().waitsFor).toContain(late.nodeId);
+  await expect.poll(headline(primary)).toMatch(/^service: +writes wait for a late node: 1 of 3 nodes keeps up/);
+  const shown = await status(primary);
+  expect([shown.code, shown.out.join("\n")]).toEqual([1, expect.stringMatching(`(stuck|missing): +${late.nodeId}`)]);
+  releaseAgain();
+  await waiting;
+  expect(await headline(primary)()).toContain("can commit, but has no node to spare");
 });
 
 test("the nodes are asked themselves if their primary does not say who is late", async () => {

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { Auditor } from "@sealane/client/auditor";
+import { settled } from "@sealane/tidy/settled";
 import { expect, onTestFinished } from "vitest";
 import { launch, started } from "./command.js";
 import { command } from "./fake-io.js";
@@ -28,7 +29,13 @@ export const fails = (why: RegExp): object => ({ code: 1, out: [], err: expect.s
 
 /** Runs a node until the test ends. */
 export async function run(dataDir: string, ...args: readonly string[]) {
-  const { process: child, end, apiUrl, nodeId } = await started(launch([...args, "--data-dir", dataDir, "--json"]));
+  const {
+    process: child,
+    end,
+    apiUrl,
+    monitorUrl,
+    nodeId,
+  } = await started(launch([...args, "--data-dir", dataDir, "--json"]));
   const isJoining = args[0] === "join";
   const certificate = isJoining ? (args[args.indexOf("--service-cert") + 1] ?? "") : join(dataDir, "service.pem");
   const serviceCertificate = await readFile(certificate, "utf8");
@@ -41,7 +48,7 @@ export async function run(dataDir: string, ...args: readonly string[]) {
   onTestFinished(() => stop("SIGKILL"));
   const trust = ["--service-cert", certificate];
   return {
-    ...{ apiUrl, nodeId, dataDir, client, serviceCertificate, stop, trust },
+    ...{ apiUrl, monitorUrl, nodeId, dataDir, client, serviceCertificate, stop, end, trust },
     service: ["--url", apiUrl, ...trust],
     auditor: (saved?: string) => new Auditor(client, { serviceCertificate, saved }),
     /** Saves what `receipt get` prints. */
@@ -50,6 +57,10 @@ export async function run(dataDir: string, ...args: readonly string[]) {
       return file;
     },
   };
+}
+
+export async function settledNodes(...nodes: readonly RunningNode[]): Promise<void> {
+  await settled(...nodes.map(({ client }) => client));
 }
 
 /** Founds a service of three nodes in the directories `<name>0` to `<name>2`. All take part. */

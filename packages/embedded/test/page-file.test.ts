@@ -16,6 +16,7 @@ import {
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { startEmbeddedNode } from "@sealane/node/embedded";
+import { damageEntry } from "@sealane/tidy/damage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { open } from "../src/index.js";
 import { naming } from "../src/naming.js";
@@ -26,9 +27,10 @@ const KEYS = Array.from({ length: 400 }, (_, at) => `event-${Math.imul(at, 0x9e3
 const textOf = (key, round) => `${key} in round ${round}`.padEnd(400, ".");
 const pagesIn = (folder) => join(folder, "pages.cache");
 
-async function fill(folder, round) {
+/** @param written - Gets the result of each write. */
+async function fill(folder, round, written = []) {
   const ledger = await open(folder, { cacheBytes, gather: true });
-  await Promise.all(KEYS.map((key) => ledger.put(key, textOf(key, round))));
+  written.push(...(await Promise.all(KEYS.map((key) => ledger.put(key, textOf(key, round))))));
   await ledger.close();
   return folder;
 }
@@ -100,14 +102,9 @@ test.each(FAULTS)("a page file that is %s is built again, and the node says so",
 
 /** @param share - Where in the ledger the damage is. */
 async function withDamagedChunk(share) {
-  const folder = await fill(await fill(await newFolder(), 1), 2);
-  const chunk = join(folder, "ledger", (await readdir(join(folder, "ledger"))).sort()[0]);
-  const bytes = await readFile(chunk);
-  let at = Math.floor(share * bytes.length);
-  // An entry's length and its other numbers have zero bytes. Zeros there would change nothing, or
-  // stop a start before it has read any entry.
-  while (bytes.subarray(at - 32, at + 40).includes(0)) at++;
-  await overwrite(chunk, at, Buffer.alloc(8));
+  const written = [];
+  const folder = await fill(await fill(await newFolder(), 1, written), 2, written);
+  await damageEntry(join(folder, "ledger"), written[Math.floor(share * written.length)].txId, "value");
   return folder;
 }
 

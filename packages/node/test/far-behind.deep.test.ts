@@ -1,6 +1,7 @@
 /** A node that is far behind: it gets each entry once, or takes a snapshot and keeps its chunks. */
 import { cp, readdir, rename, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { settled } from "@sealane/tidy/settled";
 import { expect, it } from "vitest";
 import { archive, chunksIn, expectProven, grow, holdingOf, OPTIONS, until, withPast, write } from "./past-world.js";
 import { copyOf, found, get, joined, joining, put, resume, resumeAll, verifyDirectory } from "./support.js";
@@ -42,7 +43,7 @@ it("a voter skips ahead to a snapshot, also through a crash, and gets its own ch
   const late = await resume(third.dir, QUICK);
   await late.until(() => late.events.some(({ type }) => type === "skipped-ahead"));
   const { to } = late.events.find(({ type }) => type === "skipped-ahead");
-  await until(() => late.node.state().committed === primary.node.state().committed);
+  await settled(primary.node, late.node);
   expect(await get(late, "missed", "?consistency=serializable")).toBe("missed");
   expect(await readdir(ledger)).toContain(`${oldest}.aside.ignored`);
   await expectProven(late, "deed"); // No other node can read it now.

@@ -6,6 +6,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerSecrets, verifyLedger } from "@sealane/ledger";
 import { ledgerDirectory } from "@sealane/ledger/files";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
+import { settled } from "@sealane/tidy/settled";
 import { describe, expect, it } from "vitest";
 import { recoverFrom } from "./recover-secrets.js";
 import {
@@ -109,7 +110,7 @@ describe("removing a node", () => {
     await joined(founder);
     const leaver = await joined(founder);
     const { nodeId } = leaver.node;
-    await founder.until(() => leaver.node.state().committed === founder.node.state().committed);
+    await settled(founder.node, leaver.node);
     await leaver.node.stop();
     expect(await remove(founder, nodeId)).toMatchObject({ status: 200 });
     await founder.until(() => isRemoved(founder, nodeId));

@@ -1,4 +1,5 @@
 /** A node that joins from a snapshot. `joining.deep.test.ts` has more. */
+import { settled } from "@sealane/tidy/settled";
 import { expect, it } from "vitest";
 import { recordsApp } from "../src/index.js";
 import { call, found, get, joined, put, verifyDirectory } from "./support.js";
@@ -11,7 +12,7 @@ it("a node that joins from a snapshot has all the state, and answers for the ent
   const early = await put(first, "k1", "changed");
   const second = await joined(first, OPTIONS);
   await put(first, "after");
-  await second.until(() => second.node.state().committed === first.node.state().committed);
+  await settled(first.node, second.node);
   const own = "?consistency=serializable";
   expect([await get(second, "k0", own), await get(second, "k1", own)]).toEqual(["k0", "changed"]);
   expect(await get(second, "after", own)).toBe("after");
@@ -31,6 +32,6 @@ it("a node joins a service that shows its snapshots only to its own nodes", asyn
     expect((await call(first.node, "GET", path)).status).toBe(path === "/node/state" ? 401 : 404);
   }
   const second = await joined(first, options);
-  await second.until(() => second.node.state().committed === first.node.state().committed);
+  await settled(first.node, second.node);
   expect(await get(second, "k0", "?consistency=serializable")).toBe("k0");
 });

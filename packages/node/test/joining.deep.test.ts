@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { pemDecode, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { archiveBelow } from "@sealane/ledger/files";
+import { settled } from "@sealane/tidy/settled";
 import { base64, formatAddress } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { DataDir } from "../src/host/directory/data-dir.js";
@@ -109,8 +110,8 @@ describe("a node that joined from a snapshot", () => {
     }
     const { nodes, primary } = await resumeAll([first.dir, second.dir], OPTIONS);
     await put(primary, "last");
+    await settled(...nodes.map(({ node }) => node));
     for (const node of nodes) {
-      await node.until(() => node.node.state().committed === primary.node.state().committed);
       expect([await get(node, "early", OWN), await get(node, "k24", OWN)]).toEqual(["early", "k24"]);
     }
     await Promise.all(nodes.map(({ node }) => node.stop()));

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { map, Store, utf8Text } from "@sealane/kv";
+import { settled } from "@sealane/tidy/settled";
 import { soundnessOf } from "@sealane/wire/internal";
 import { expect, onTestFinished, test } from "vitest";
 import { isSurelyDefault, ownerOf } from "../src/app/ownership.js";
@@ -28,7 +29,7 @@ const stopped = sharedByTests(async () => {
 /** Starts a node that is alone, waits until it has committed a write, and stops it. */
 async function runOnce(dir, app, path = "/accounts/1") {
   const own = await resume(dir, { app, electionTimeoutMs: 100 });
-  await own.until(() => own.node.state().role === "primary");
+  await settled(own.node);
   expect((await call(own.node, "PUT", path, path.startsWith("/records") ? { value: 1 } : undefined)).status).toBe(200);
   await own.node.stop();
 }
@@ -100,7 +101,7 @@ test("a service moves to an application, and a node without it shows nothing and
   const next = await joined(first, { app: shop });
   await first.node.handOver();
   await next.until(() => next.node.upgrade.nodes.some(({ release }) => release?.canLead === false));
-  await first.until(() => first.node.state().committed.endsWith(`.${next.node.state().lastSeqno}`));
+  await settled(first.node, next.node);
 
   for (const path of ["/records/early?consistency=serializable", "/governance/users"])
     expect([401, 403, 503], path).toContain((await call(first.node, "GET", path)).status);

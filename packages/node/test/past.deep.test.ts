@@ -1,10 +1,12 @@
 /** Entries that a node's disk lacks: it fetches them, or reads them in an archive or at a node. */
 import { cp, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { verifyLedger } from "@sealane/ledger";
 import { backUp, backupContents } from "@sealane/ledger/backup";
 import { backupDirectory } from "@sealane/ledger/files";
+import { damageEntry } from "@sealane/tidy/damage";
+import { settled } from "@sealane/tidy/settled";
 import { describe, expect, it } from "vitest";
 import { backupSource, recordsApp } from "../src/index.js";
 import {
@@ -42,14 +44,6 @@ const stopped = sharedByTests(async () => {
   return { ...world, dir: first.dir, foreign: join(other.first.dir, "ledger") };
 });
 
-/** Changes one bit of an entry's tag. A second call mends it. */
-async function flipEntry(path: string, txId: string) {
-  const bytes = await readFile(path);
-  const index = Number(txId.split(".")[1]) - Number(/ledger_(\d+)-\d+\.committed$/.exec(path)[1]);
-  bytes[bytes.readUInt32LE(bytes.readUInt32LE(0) + 4 * index) + 10] ^= 1;
-  await writeFile(path, bytes);
-}
-
 /** A copy of the stopped node that lacks its first chunks, as a joiner of release 0.3.0 does. */
 async function withoutPast() {
   const dir = await copyOf(stopped().dir);
@@ -84,7 +78,7 @@ describe("a node that joins from a snapshot", () => {
     const first = await started(await copyOf(stopped().dir));
     const second = await joined(first, OPTIONS);
     await until(() => holdingOf(first, second.node.nodeId)?.first === 1);
-    await flipEntry(join(second.dir, "ledger", await chunkOf(join(second.dir, "ledger"), lease)), lease);
+    await damageEntry(join(second.dir, "ledger"), lease, "tag");
     await expectProven(second, "lease");
     expect(holdingOf(second).damaged).toBe(true);
     await until(() => holdingOf(first, second.node.nodeId).damaged);
@@ -110,8 +104,7 @@ describe("a node that joins from a snapshot", () => {
   it("keeps no damaged chunk, holds its last holder back, and continues after a restart", async () => {
     const { lease, deed } = stopped();
     const dir = await copyOf(stopped().dir);
-    const damaged = join(dir, "ledger", await chunkOf(join(dir, "ledger"), lease));
-    await flipEntry(damaged, lease);
+    const damaged = await damageEntry(join(dir, "ledger"), lease, "tag");
     const first = await started(dir);
     const second = await joined(first, OPTIONS);
     const last = Number(/-(\d+)\.committed$/.exec(damaged)[1]);
@@ -121,9 +114,10 @@ describe("a node that joins from a snapshot", () => {
     await expectProven(second, "deed");
     expect((await call(second.node, "GET", `/tx/${deed}/receipt`)).status).toBe(200);
     const ballot = signedBy(await memberKey(first), { type: "remove-node", nodeId: first.node.nodeId }, first);
-    // The primary hands over when it finds its damage, so a ballot may meet an election.
-    const vote = async () => (await call(first.node, "POST", "/governance/ballots", ballot)).body.error;
-    await expect.poll(vote).toMatchObject({
+    // The primary hands over when it finds its damage. The next one must hear what both nodes hold.
+    await until(async () => (await settled(first.node, second.node)) === second.node);
+    await until(() => holdingOf(second, first.node.nodeId)?.damaged);
+    expect((await call(first.node, "POST", "/governance/ballots", ballot)).body.error).toMatchObject({
       retryable: true,
       message: expect.stringContaining(`Only this node holds the entries 1 to ${last}`),
     });
@@ -139,7 +133,7 @@ describe("a node that joins from a snapshot", () => {
     };
     expect(await firstInBackup()).toBe(last + 1);
     await second.node.stop();
-    await flipEntry(damaged, lease);
+    await damageEntry(join(dir, "ledger"), lease, "tag");
     const again = await resume(second.dir, OPTIONS);
     await until(() => holdingOf(again)?.first === 1);
     expect(await firstInBackup()).toBe(1);
@@ -186,7 +180,7 @@ describe("an archive", () => {
 
     const path = join(folder, await chunkOf(folder, stopped().deed));
     const good = await readFile(path);
-    await flipEntry(path, stopped().deed);
+    await damageEntry(folder, stopped().deed, "tag");
     await expectProven(first, "deed");
     await until(async () => good.equals(await readFile(path).catch(() => Buffer.alloc(0))));
     expect((await readdir(folder)).filter((name) => name.endsWith(".ignored"))).toHaveLength(1);
@@ -208,7 +202,7 @@ describe("an archive", () => {
 
   const DAMAGED = /in its archive is damaged, belongs to another ledger, or cannot be read/;
   it.each([
-    ["damaged", (path) => flipEntry(path, stopped().deed), DAMAGED],
+    ["damaged", (path) => damageEntry(dirname(path), stopped().deed, "tag"), DAMAGED],
     ["cut short", (path) => writeFile(path, "ledger"), DAMAGED],
     ["foreign", async (path) => cp(join(stopped().foreign, (await chunksIn(stopped().foreign))[0]), path), DAMAGED],
     ["missing", (path) => rm(path), /is missing from its disk and its archives/],

@@ -1,4 +1,5 @@
 /** Removing nodes. `governance.long.test.ts` has more. */
+import { settled } from "@sealane/tidy/settled";
 import { expect, it } from "vitest";
 import { startNode } from "../src/index.js";
 import { call, found, joinAs, joined, joinPending, keyPairOf, refused, remove, resume, trust } from "./support.js";
@@ -7,7 +8,7 @@ it("a removed node says so, refuses requests, and can never return", async () =>
   const primary = await found();
   const leaver = await joined(primary);
   const { nodeId } = leaver.node;
-  await primary.until(() => leaver.node.state().committed === primary.node.state().committed);
+  await settled(primary.node, leaver.node);
   expect(await remove(primary, nodeId)).toMatchObject({ status: 200, body: { status: "accepted" } });
   await leaver.node.retired;
 

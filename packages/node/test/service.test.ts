@@ -1,4 +1,5 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
+import { settled } from "@sealane/tidy/settled";
 import { base64 } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import {
@@ -126,7 +127,7 @@ describe("a service of two nodes", () => {
 
   it("gives a trusted node the service's secrets until it takes part, and never again", async () => {
     const { primary, backup } = both();
-    await primary.until(() => backup.node.state().committed === primary.node.state().committed);
+    await settled(primary.node, backup.node);
     const again = await joinAs(primary, await keyPairOf(backup));
     expect(again).toMatchObject({ status: 409, body: { error: { code: "conflict" } } });
     expect(JSON.stringify(again.body)).not.toContain("PRIVATE KEY");
