@@ -51,8 +51,9 @@ export function lossIn(
 export function withGap(replay: Replay, loss: Loss | undefined, release: string): HardState {
   const { hardState: before, lastSignatures, restoredState } = replay;
   const durable = lastSignatures.at(-1);
-  const found = loss !== undefined && loss.through.seqno > restoredState.lastSeqno ? loss.through : durable;
-  const had = later(found ?? NO_ENTRY, before.gap?.had ?? NO_ENTRY);
+  // A signature that is still here does not count. It may be rolled back, and then be awaited.
+  const found = loss !== undefined && loss.through.seqno > restoredState.lastSeqno ? loss.through : NO_ENTRY;
+  const had = later(found, before.gap?.had ?? NO_ENTRY);
   const gap: Gap = { view: view(Math.max(restoredState.hardState.view, had.view)), had };
   const isBound = (before.needs?.formats ?? 0) >= FORMATS_WITH_GAPS;
   return {
