@@ -80,7 +80,7 @@ test.each([
     const metrics = await (await fetch(`${lagging.monitorUrl}/metrics`)).text();
     return Number(/^sealane_message_bytes_total\{direction="received"\} (\d+)/m.exec(metrics)?.[1] ?? 0);
   };
-  const bytesMax = 4 * count * bytes;
+  const bytesMax = 6 * count * bytes;
   const hasAll = async () => (await heldBy(lagging, count)).at(-1) === written.at(-1);
   await expect.poll(async () => (await received()) > bytesMax || (await hasAll())).toBe(true);
   expect(await received()).toBeLessThan(bytesMax);

@@ -24,6 +24,7 @@ const message: fc.Arbitrary<ConsensusMessage> = fc.oneof(
     commitSeqno: anySeqno,
     viewOfSeqno: anyView,
     round: number,
+    fill: fc.option(fc.record({ nonce: number, seqno: anySeqno }), { nil: undefined }),
   }),
   fc.record({
     type: fc.constant("append-entries-response" as const),
@@ -31,6 +32,7 @@ const message: fc.Arbitrary<ConsensusMessage> = fc.oneof(
     lastSeqno: anySeqno,
     success: fc.boolean(),
     round: number,
+    gapNonce: fc.option(number, { nil: undefined }),
   }),
   fc.record({
     type: fc.constant("request-vote" as const),

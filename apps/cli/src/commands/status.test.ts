@@ -23,3 +23,21 @@ test("the first lines say whether the service can commit, and which node is miss
   const alone = { ...state, role: "primary", primary: A, nodes: [nodes[0]] };
   expect(statusLines(alone, network, upgrade)[0]).toContain("a migration has failed");
 });
+
+test("a node with a gap, and one for which writes wait, are in the headline and have rows", () => {
+  const nodes = [A, B].map((id) => ({ id, status: "trusted", nodeAddress: "h:1", apiAddress: "h:2" }));
+  const state = {
+    ...{ nodeId: A, phase: "active", role: "primary", primary: A, nodes, snapshots: { last: 0, problem: null } },
+    channels: [{ peer: B, silentMs: 10, lastError: null }],
+  };
+  const network = { ...state, members: [] };
+  const past = { nodes: [{ id: B, holds: { first: 1, gap: true }, answers: true }], late: [] };
+  expect(statusLines(state, network, undefined, past).slice(0, 2)).toEqual([
+    "service:     can commit. A node may have lost entries",
+    expect.stringMatching(`^gap: +${B} at h:1 may have lost entries`),
+  ]);
+  expect(statusLines({ ...state, waitsFor: [B] }, network, undefined).slice(0, 2)).toEqual([
+    "service:     writes wait for a late node: 1 of 2 nodes keeps up. Writes need 2",
+    expect.stringMatching(`^stuck: +${B} at h:1 confirms no new entries`),
+  ]);
+});

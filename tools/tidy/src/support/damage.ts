@@ -1,6 +1,6 @@
 /**
- * Damages a ledger by entry and field (docs/spec/ledger.md §1 and §2). An offset in a file would hit
- * another field in each run, because the sizes of entries depend on how writes were gathered.
+ * Damages a ledger by entry and field (docs/spec/ledger.md §1 and §2). An offset in a file would
+ * hit another field in each run, because the sizes of entries depend on how writes were gathered.
  */
 import { open, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -82,7 +82,7 @@ export function messageSender({ log, payloads, peers, entryReads, outputs }: Sen
     const stored = seqno(Math.min(through, log.replica.durableSeqno));
     const readOwn = (nowMs: number): void =>
       from > stored ? handleRead([], nowMs) : entryReads.read({ ...range, through: stored }, handleRead, "all");
-    // An entry's tag does not cover its flags. Only the peer sees that damage, at the next signature.
+    // An entry's tag does not cover its flags. Only the next signature shows that damage.
     const isRefused = log.replica.peers.some(({ node, refusesAfter }) => node === to && refusesAfter !== undefined);
     if (from <= stored && !isRefused) readOwn(askedMs);
     else

@@ -37,7 +37,7 @@ export function pastEndpoint(
     const through = numberOf('"through"', query.through ?? `${from}`);
     const bytesMax = Math.min(ENTRIES_BYTES_MAX, numberOf('"bytes"', query.bytes ?? `${ENTRIES_BYTES_MAX}`));
     if (through < from) throw malformed('"through" must not be below the seqno.');
-    // This node can check only what is committed. After `durableSeqno` its files may be out of date.
+    // Only committed entries can be checked. After `durableSeqno` the files may be out of date.
     const last = Math.min(through, core.replication.commitSeqno, core.replication.durableSeqno);
     const entries = last < from ? [] : await watched(from, files.readChecked(from, last, bytesMax));
     if (entries.length === 0) throw notHeld(from);
