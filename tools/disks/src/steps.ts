@@ -16,6 +16,7 @@ const STEPS: readonly (readonly [Step, number])[] = [
   [kill, 1],
   [stop, 1],
   [cutPowerInWork, 4],
+  [tearAll, 1],
   [damage, 4],
   [hinder, 1],
   [isolate, 1],
@@ -90,6 +91,22 @@ async function cutPowerInWork(scene: Scene): Promise<void> {
   for (const { disk } of machines) disk.onChange = () => {};
   if (isPower) scene.cutPower(machines);
   else for (const machine of machines) scene.kill(machine);
+}
+
+/** Power fails everywhere, at a moment when most nodes have written entries and not synced them. */
+async function tearAll(scene: Scene): Promise<void> {
+  const { machines, world } = scene;
+  const isWriting = ({ disk }: Machine): boolean =>
+    [...disk.names].some(([path, { cached, durable }]) => path.includes("/ledger/") && cached.length > durable.length);
+  await comeBack(scene);
+  const struck = new Promise<true>((resolve) => {
+    const look = (): unknown => machines.filter(isWriting).length > machines.length / 2 && resolve(true);
+    for (const { disk } of machines) disk.onChange = look;
+  });
+  await Promise.race([struck, write(scene)]);
+  for (const { disk } of machines) disk.onChange = () => {};
+  await world.time.sleep(0);
+  scene.cutPower(machines);
 }
 
 function damage({ world: { random }, badDisks, damage }: Scene): void {

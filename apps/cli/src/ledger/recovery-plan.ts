@@ -5,7 +5,7 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError, type LedgerSource, verifyLedger } from "@sealane/ledger";
 import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
-import { describeHole, holding, scanFiles } from "@sealane/ledger/internal";
+import { describeHole, holding, mayLackEntries, scanFiles } from "@sealane/ledger/internal";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { storedState } from "@sealane/node/files/internal";
@@ -13,8 +13,6 @@ import { knownCommit, nodeFiles } from "@sealane/operate/internal";
 import { formatTxId, type TxId } from "@sealane/wire";
 import { checkApp } from "../app.js";
 import { CliError } from "../cli-error.js";
-
-const GAP = "lost: perhaps confirmed writes, because the node has cut a damaged end, and has not caught up since";
 
 export interface RecoveryPlan {
   readonly kept: string;
@@ -41,7 +39,6 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
         ...(damage === undefined ? [] : [`lost: what cannot be read after that (${damage})`]),
         // The host of an attested node could write anything into that note.
         ...(isAttested ? [] : await knownLoss(dataDir, last)),
-        ...(!isAttested && (await storedState(dataDir))?.gap ? [GAP] : []),
       ],
     };
   } catch (cause) {
@@ -94,6 +91,8 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean, app
   const to = result.lastSigned === undefined ? "--to" : `--to ${formatTxId(result.lastSigned)}`;
   if (end.type === "hole") throw refusal(`the ledger is damaged: ${describeHole(end)}`, to);
   if (noted > last) throw refusal(`the ledger has lost the entries ${last + 1} to ${noted}, which its node had`, to);
+  if (state?.hasPeers === true && (mayLackEntries(end) || state.gap !== undefined))
+    throw refusal(`the ledger may have lost confirmed writes after entry ${last}: its end was torn or damaged`, to);
   await checkApp(app, { files: filesOf(dataDir, isAttested), last, keys: isAttested ? undefined : dataDir });
 }
 
