@@ -93,7 +93,7 @@ test("start, join, trust, append, get, status, stop, resume, verify", async () =
   const memberKey = ["--member-key", first.memberKey ?? ""];
   const stranger = await command(["trust", "0a".repeat(32), ...memberKey, ...at]);
   expect(stranger).toMatchObject({ code: 1, stdout: "", stderr: expect.stringMatching(ONE_LINE) });
-  expect(stranger.stderr).toContain(`No node ${"0a".repeat(32)} asks to join`);
+  expect(stranger.stderr).toContain(`no node ${"0a".repeat(32)} asks to join`);
   const ballot = await eventually(
     // The first address is the joining node itself, so the command continues with the next one.
     () => command(["trust", second.nodeId, "--json", ...memberKey, "--url", second.apiUrl, ...at]),
