@@ -28,6 +28,7 @@ export const NODE_FILES = {
   behindKept: "behind.kept",
   damaged: "damaged",
   occupant: "occupant",
+  occupantLock: "occupant.lock",
 } as const;
 
 export const LEDGER_FOLDER = `${NODE_FILES.ledger}/`;
@@ -142,7 +143,12 @@ export function isCommittedName(name: string): boolean {
   return (chunkNamed(name) ?? parseSnapshotName(name))?.committed === true;
 }
 
-/** Whether a name begins like that of these kinds, with a seqno. */
+/** Whether a name begins like that of one of these kinds. */
+export function isOfKind(name: string, ...kinds: readonly (keyof typeof PREFIX)[]): boolean {
+  return kinds.some((kind) => name.startsWith(PREFIX[kind]));
+}
+
+/** Like `isOfKind`, but a seqno must follow. */
 export function isNumbered(name: string, ...kinds: readonly (keyof typeof PREFIX)[]): boolean {
   return kinds.some((kind) => name.startsWith(PREFIX[kind]) && /[0-9]/.test(name.charAt(PREFIX[kind].length)));
 }
@@ -171,6 +177,16 @@ export function endName(seqno: number): string {
 export function parseCheckpointName(name: string): { readonly seqno: number; readonly isEnd: boolean } | undefined {
   const [, seqno, suffix] = CHECKPOINT_NAME.exec(name) ?? [];
   return seqno === undefined ? undefined : { seqno: Number(seqno), isEnd: suffix === "end" };
+}
+
+/** Whether a process has made this file to claim its directory. */
+export function isLockName(name: string): boolean {
+  return name === NODE_FILES.occupant || name === NODE_FILES.occupantLock || name.startsWith("lock.");
+}
+
+/** The second copy of `node.json` is `node.copy.json`. */
+export function copyOf(name: string): string {
+  return name.replace(".", ".copy.");
 }
 
 /** No reader takes a file with this name, and nobody removes it. */

@@ -9,6 +9,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { ownerProblem } from "@sealane/ledger/files/internal";
+import { isLockName, isOfKind } from "@sealane/ledger/names/internal";
 import {
   createSigner,
   formatSigner,
@@ -24,8 +25,6 @@ import { OperateError } from "./errors.js";
 
 const VERSION = 1;
 const NAME_OPTIONS = { log: "origin", witness: "name" } as const;
-/** What the lock, a crash or a new volume leaves in a directory that still counts as empty. */
-const LEFT_OVER = /^(occupant(\.lock)?$|lock\.|part-)/;
 
 export class StateDirectory<State> {
   readonly signer: NoteSigner;
@@ -53,7 +52,9 @@ export class StateDirectory<State> {
     if (problem !== undefined) throw new OperateError("bad-state", problem, { option: "stateDir" });
     const names = (await readdir(path).catch(unlessMissing)) ?? [];
     if (!names.includes(keyName)) {
-      const other = names.find((each) => each !== stateName && !LEFT_OVER.test(each) && !isStrayFile(each));
+      // The lock, a crash or a new volume leaves these in a directory that still counts as empty.
+      const isLeftOver = (each: string): boolean => isLockName(each) || isOfKind(each, "draft") || isStrayFile(each);
+      const other = names.find((each) => each !== stateName && !isLeftOver(each));
       if (other !== undefined)
         throw new OperateError(
           "bad-state",

@@ -2,6 +2,7 @@
 
 import type { Curve } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
+import { isLockName, NODE_FILES } from "@sealane/ledger/names/internal";
 import { formatAddress, safeText } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
 import { type App, defineApp } from "../app/app.js";
@@ -42,8 +43,6 @@ const CACHE_BYTES = 32 * 1024 * 1024;
 const NO_PAIR: EncryptionPair = { publicKey: "", privateKey: new Uint8Array() };
 /** With one of these, `survey` says what the folder is. */
 const OF_A_NODE = /^(embedded\.json|node\.(private\.)?json|ledger$)/;
-/** A process has left these, or is founding a ledger right now. */
-const OF_A_START = /^(occupant.*|lock\..*|guests)$/;
 
 export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer" | "signal"> {
   /** Default: 32 MiB. */
@@ -156,7 +155,9 @@ export async function readFolder(path: string) {
 async function requireNoForeignFile(dataDir: DataDir): Promise<void> {
   const names = await dataDir.names();
   if (names.some((name) => OF_A_NODE.test(name))) return;
-  const other = names.find((name) => !OF_A_START.test(name) && !isStrayFile(name));
+  // A process has left these, or is founding a ledger right now.
+  const isOfStart = (name: string): boolean => isLockName(name) || name === NODE_FILES.guests;
+  const other = names.find((name) => !isOfStart(name) && !isStrayFile(name));
   if (other === undefined) return;
   throw notEmbedded(`${dataDir.path} holds no ledger, but ${safeText(other)}. Choose a new or empty folder.`);
 }

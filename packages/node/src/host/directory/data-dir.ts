@@ -32,6 +32,7 @@ import type { QuoteFormat } from "@sealane/attestation/policy";
 import type { BackupPlace } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, type LocalDisk, unlessMissing } from "@sealane/ledger/files";
 import { ownerProblem } from "@sealane/ledger/files/internal";
+import { chunkNamed, freeIgnoredName, isLockName, isOfKind, NODE_FILES } from "@sealane/ledger/names/internal";
 import { errorCode, type View } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import type { HardState } from "../../core/state/replay.js";
@@ -51,10 +52,6 @@ import { cannotUse, requireAccess, SmallFiles } from "./small-files.js";
 import { SnapshotStore } from "./snapshot-store.js";
 import { LEASE_FILE, StateFile } from "./state-file.js";
 import { unsyncedDisk } from "./unsynced-disk.js";
-
-const EMBEDDED = "embedded.json";
-const OPEN_CHUNK = /^ledger_[\d-]+$/;
-const OF_THE_LOCK = /^(occupant|lock\.)/;
 
 export class DataDir {
   readonly path: string;
@@ -115,11 +112,11 @@ export class DataDir {
   }
 
   get snapshotsPath(): string {
-    return join(this.path, "snapshots");
+    return join(this.path, NODE_FILES.snapshots);
   }
 
   get ledgerPath(): string {
-    return join(this.path, "ledger");
+    return join(this.path, NODE_FILES.ledger);
   }
 
   /** The ledger and the snapshots, for a recovery. */
@@ -155,7 +152,7 @@ export class DataDir {
       await this.release().catch(() => {}); // The first error says why.
       if (cause instanceof NodeError) throw cause;
       if (this.keyFiles && errorCode(cause) === "EACCES")
-        await requireAccess(this.path, ["", ...(await this.names()).filter((name) => OF_THE_LOCK.test(name))], "write");
+        await requireAccess(this.path, ["", ...(await this.names()).filter(isLockName)], "write");
       throw cannotUse(this.path, "written", cause);
     }
   }
@@ -201,15 +198,15 @@ export class DataDir {
 
   /** @returns the name of its application, if the directory is that of an embedded ledger. */
   async readEmbedded(): Promise<string | undefined> {
-    if (this.attestation !== undefined || !(await this.names()).includes(EMBEDDED)) return undefined;
-    return (await this.#files.readJson(EMBEDDED, EmbeddedFile)).app;
+    if (this.attestation !== undefined || !(await this.names()).includes(NODE_FILES.embedded)) return undefined;
+    return (await this.#files.readJson(NODE_FILES.embedded, EmbeddedFile)).app;
   }
 
   /** @param app - With undefined, the directory is that of a node with ports from now on. */
   async noteEmbedded(app: string | undefined): Promise<void> {
     if (app === (await this.readEmbedded())) return;
-    if (app === undefined) await this.disk.remove(join(this.path, EMBEDDED));
-    else await this.#files.writeJson(EMBEDDED, { version: 1, app });
+    if (app === undefined) await this.disk.remove(join(this.path, NODE_FILES.embedded));
+    else await this.#files.writeJson(NODE_FILES.embedded, { version: 1, app });
   }
 
   /** @param isNew - The directory has no keys yet. */
@@ -218,7 +215,7 @@ export class DataDir {
   }
 
   async writeNode(file: NodeFile): Promise<void> {
-    await this.#files.update({ "service.pem": file.serviceCertificate });
+    await this.#files.update({ [NODE_FILES.service]: file.serviceCertificate });
     await this.nodeFile.write(file);
   }
 
@@ -272,7 +269,7 @@ export class DataDir {
     if (this.attestation !== undefined) return this.#setAllAside("ledger");
     await this.#occupancy?.check();
     for (const name of await this.names("ledger")) {
-      if (name.startsWith("ledger_")) await this.disk.remove(join(this.ledgerPath, name));
+      if (isOfKind(name, "chunk")) await this.disk.remove(join(this.ledgerPath, name));
     }
   }
 
@@ -299,7 +296,8 @@ export class DataDir {
     await this.nodeFile.setAside();
     await this.#state.kept.setAside();
     this.#written = undefined;
-    if ((await this.#files.readText("service.pem")) !== serviceCertificate) await this.setAside("service.pem");
+    if ((await this.#files.readText(NODE_FILES.service)) !== serviceCertificate)
+      await this.setAside(NODE_FILES.service);
   }
 
   /**
@@ -308,8 +306,13 @@ export class DataDir {
    */
   async #requireWritable(): Promise<void> {
     if (this.attestation !== undefined) return;
-    const chunks = (await this.names("ledger")).filter((name) => OPEN_CHUNK.test(name));
-    const names = ["ledger", "snapshots", "pages.cache", ...chunks.map((name) => join("ledger", name))];
+    const chunks = (await this.names("ledger")).filter((name) => chunkNamed(name)?.committed === false);
+    const names = [
+      NODE_FILES.ledger,
+      NODE_FILES.snapshots,
+      NODE_FILES.pages,
+      ...chunks.map((name) => join(NODE_FILES.ledger, name)),
+    ];
     await requireAccess(this.path, names, "write");
   }
 
@@ -317,8 +320,8 @@ export class DataDir {
   async #setAllAside(folder: "ledger" | "snapshots"): Promise<void> {
     const path = join(this.path, folder);
     const names = await this.names(folder);
-    const aside = `earlier.${names.filter((name) => name.startsWith("earlier.")).length + 1}.ignored`;
-    for (const name of names.filter((name) => /^(ledger|snapshot)_/.test(name))) {
+    const aside = freeIgnoredName("earlier", names);
+    for (const name of names.filter((name) => isOfKind(name, "chunk", "snapshot"))) {
       await this.#occupancy?.check();
       await this.disk.makeDirectory(resolve(path, aside));
       await this.disk.rename(join(path, name), join(path, aside, name));

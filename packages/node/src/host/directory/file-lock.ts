@@ -5,11 +5,12 @@
 import { constants, type FileHandle, open, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { errorCode } from "@sealane/wire";
 import type { Found } from "./directory-lock.js";
 
 /** Windows locks only files. The other systems lock the directory itself. */
-const FILE = "occupant.lock";
+const FILE = NODE_FILES.occupantLock;
 /** libuv's UV_FS_O_EXLOCK, with which nobody else can open the file. */
 const WINDOWS_ALONE = 0x1000_0000;
 /** O_EXLOCK of open(2), which does what flock(2) does. Node.js has no name for either flag. */

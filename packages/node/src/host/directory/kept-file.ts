@@ -10,6 +10,7 @@
  */
 import { createHash } from "node:crypto";
 import { join } from "node:path";
+import { copyOf } from "@sealane/ledger/names/internal";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import type { shape } from "@sealane/wire/internal";
 import { NodeError } from "../shared/errors.js";
@@ -178,11 +179,6 @@ export class KeptFile<T extends object> {
     this.#last = done.catch(() => {}); // The caller gets the error.
     return done;
   }
-}
-
-/** The name keeps its ending, so that a pattern such as `*.private.json` finds the copy too. */
-export function copyOf(name: string): string {
-  return name.replace(".", ".copy.");
 }
 
 function checksumOf(value: unknown): string {

@@ -3,15 +3,16 @@
  * attested node has no instance of it.
  */
 import type { CryptoSuite } from "@sealane/crypto";
+import { copyOf, NODE_FILES } from "@sealane/ledger/names/internal";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
-import { copyOf, KeptFile } from "./kept-file.js";
+import { KeptFile } from "./kept-file.js";
 import { PrivateFile } from "./node-files.js";
 import { encodeSecrets, privateFile } from "./private-file.js";
 import type { SmallFiles } from "./small-files.js";
 
-export const PRIVATE_FILE = "node.private.json";
+export const PRIVATE_FILE = NODE_FILES.keys;
 export const PRIVATE_FILES = [PRIVATE_FILE, copyOf(PRIVATE_FILE)];
 const PRIVATE_MODE = 0o600;
 

@@ -1,4 +1,6 @@
 /** The JSON files in a node's directory. `data-dir.ts` lists all files. */
+
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { shape } from "@sealane/wire/internal";
 
 /** `node.private.json`. Private keys are PKCS#8 in PEM. */
@@ -61,7 +63,7 @@ export const NodeFile = shape.object({
   ),
 });
 export type NodeFile = shape.TypeOf<typeof NodeFile>;
-export const NODE_FILE = { name: "node.json", shape: NodeFile };
+export const NODE_FILE = { name: NODE_FILES.node, shape: NodeFile };
 
 /** `embedded.json`. */
 export const EmbeddedFile = shape.object({

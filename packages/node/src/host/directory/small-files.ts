@@ -2,6 +2,7 @@
 import { basename, dirname, join } from "node:path";
 import { type Disk, type LocalDisk, nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files";
 import { accessProblem } from "@sealane/ledger/files/internal";
+import { freeIgnoredName, NODE_FILES } from "@sealane/ledger/names/internal";
 import { errorCode, errorMessage } from "@sealane/wire";
 import type { shape } from "@sealane/wire/internal";
 import { NodeError } from "../shared/errors.js";
@@ -32,7 +33,7 @@ export class SmallFiles {
     } catch (cause) {
       if (errorCode(cause) === "ENOENT") return [];
       await this.#explainDenial(folder, cause);
-      throw cannotUse(errorCode(cause) === "ENOTDIR" ? join(path, "node.json") : path, "read", cause);
+      throw cannotUse(errorCode(cause) === "ENOTDIR" ? join(path, NODE_FILES.node) : path, "read", cause);
     }
   }
 
@@ -96,11 +97,9 @@ export class SmallFiles {
   setAside(name: string): Promise<void> {
     const path = join(this.path, name);
     return this.#guard(async () => {
-      const names = new Set(await this.#disk.list(dirname(path)).catch(unlessMissing));
-      if (!names.has(basename(path))) return;
-      let number = 1;
-      while (names.has(`${basename(path)}.${number}.ignored`)) number++;
-      await this.#disk.rename(path, `${path}.${number}.ignored`);
+      const names = (await this.#disk.list(dirname(path)).catch(unlessMissing)) ?? [];
+      if (!names.includes(basename(path))) return;
+      await this.#disk.rename(path, join(dirname(path), freeIgnoredName(basename(path), names)));
     });
   }
 

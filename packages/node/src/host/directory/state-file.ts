@@ -2,6 +2,8 @@
  * The record of a node, `state.json`: its vote, and what it knows to be durable (docs/spec/node.md
  * §4). Only this file knows its form.
  */
+
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { shape } from "@sealane/wire/internal";
 import { FORMATS_FIELDS, Formats } from "../../base/tables.js";
 import { assertKnown, FORMATS_WITH_RECORD } from "../../core/state/formats.js";
@@ -11,7 +13,7 @@ import { RELEASE } from "../shared/release.js";
 import { KeptFile, type KeptKind } from "./kept-file.js";
 import type { SmallFiles } from "./small-files.js";
 
-export const LEASE_FILE = "lease.json";
+export const LEASE_FILE = NODE_FILES.lease;
 
 const Id = shape.object({ view: shape.view, seqno: shape.seqno });
 const Milliseconds: shape.Shape<number> = (value) => {
@@ -43,7 +45,7 @@ const Needs = shape.knownFields({ needs: shape.optional(shape.openObject(FORMATS
 const Lease = shape.object({ version: shape.oneOf(1), promisedMs: Milliseconds });
 
 const STATE: KeptKind<Content> = {
-  name: "state.json",
+  name: NODE_FILES.state,
   shape: Content,
   numberOf: ({ sequence }) => sequence,
   admit(json) {

@@ -3,6 +3,7 @@
  * directory empty. This file checks the keys and the names. `read-back.ts` checks the ledger.
  */
 import { join } from "node:path";
+import { isCommittedName, isNumbered, isOfKind, NODE_FILES } from "@sealane/ledger/names/internal";
 import { NodeError } from "../shared/errors.js";
 import { type Keyring, type NodeKeys, readService } from "../shared/keyring.js";
 import type { DataDir } from "./data-dir.js";
@@ -58,12 +59,12 @@ export async function survey(dataDir: DataDir): Promise<Survey> {
   const data = await firstDataFile(dataDir);
   const has = (files: readonly string[]): boolean => files.some((name) => names.includes(name));
   if (!has(PRIVATE_FILES)) {
-    const other = names.find((name) => /^(checkpoint|ledger|snapshot)_[0-9]/.test(name));
+    const other = names.find((name) => isNumbered(name, "checkpoint", "chunk", "snapshot"));
     if (other !== undefined) {
       const what = `${path} holds a backup or ledger files, such as ${other}`;
       throw new NodeError("data-dir-in-use", `${what}. Choose another directory for the node.`);
     }
-    const name = data ?? ((await dataDir.readHardState()).view > 0 ? "state.json" : undefined);
+    const name = data ?? ((await dataDir.readHardState()).view > 0 ? NODE_FILES.state : undefined);
     const file = await attestedFile(dataDir, names);
     // Only a founder that was interrupted has neither data nor somebody to ask.
     const isUsed = name !== undefined || file?.joinUrl !== undefined || file?.nodes.length !== 0;
@@ -81,7 +82,7 @@ export async function survey(dataDir: DataDir): Promise<Survey> {
   const isFounder = node.file.nodes.length === 0 && node.file.formerServices === undefined;
   if (!isFounder || ((await dataDir.findHardState())?.view ?? 0) > 0) return node;
   // A founder makes this folder first, and enters a view with its first entries.
-  if (names.includes("ledger")) return { type: "unused" };
+  if (names.includes(NODE_FILES.ledger)) return { type: "unused" };
   const what = `${path} has the keys of a node, but its ledger is missing. Nothing was changed`;
   throw new NodeError("fault", `${what}. ${WAYS_OUT}. If it was the last node, restore a backup.`);
 }
@@ -107,7 +108,7 @@ const RESTORE_FROM_HERE =
 /** @returns `node.json` if an attested node has written it. */
 async function attestedFile(dataDir: DataDir, names: readonly string[]): Promise<NodeFile | undefined> {
   // Only an attested node fails here on an unreadable file. Others say that their keys are gone.
-  const isThere = dataDir.attestation === undefined ? await dataDir.wasAttested() : names.includes("node.json");
+  const isThere = dataDir.attestation === undefined ? await dataDir.wasAttested() : names.includes(NODE_FILES.node);
   const file = isThere ? await dataDir.readNode() : undefined;
   return file?.attestation === undefined ? undefined : file;
 }
@@ -151,12 +152,12 @@ async function readHeldNode(dataDir: DataDir, keyFiles: KeyFiles, data: string |
 /** @returns the name of a file with entries, or else of a snapshot. */
 async function firstDataFile(dataDir: DataDir): Promise<string | undefined> {
   for (const name of await dataDir.names("ledger")) {
-    if (!/^(ledger|tail)_/.test(name)) continue;
+    if (!isOfKind(name, "chunk", "tail")) continue;
     // A running node may rename the file meanwhile.
     const found = await dataDir.disk.status(join(dataDir.ledgerPath, name)).catch(() => undefined);
     if (found === undefined || found.size > CHUNK_HEADER_BYTES) return `ledger/${name}`;
   }
-  const snapshot = (await dataDir.names("snapshots")).find((name) => /^snapshot_.*\.committed$/.test(name));
+  const snapshot = (await dataDir.names("snapshots")).find(isCommittedName);
   return snapshot === undefined ? undefined : `snapshots/${snapshot}`;
 }
 
