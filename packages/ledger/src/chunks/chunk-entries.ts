@@ -4,10 +4,12 @@
  * checks the entries themselves.
  */
 
+import { getU32 } from "@sealane/wire/codec";
 import { LedgerError } from "../errors.js";
-import { CHUNK_HEADER_BYTES, FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE } from "../limits.js";
+import { CHUNK_HEADER_BYTES, FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE, POSITION_BYTES } from "../limits.js";
 import { ChunkCursor, tableOffsetOf } from "./chunk-cursor.js";
 import type { ChunkFile } from "./chunk-walk.js";
+import { WindowReader } from "./ledger-source.js";
 
 /** The fields of an entry that decide where a chunk may end. */
 interface ChunkMember {
@@ -21,6 +23,7 @@ export class ChunkEntries {
   readonly #isLast: boolean;
   readonly #cursor: ChunkCursor;
   readonly #tableOffset: number;
+  readonly #table: WindowReader;
   #previous: ChunkMember | undefined;
 
   private constructor(chunk: ChunkFile, isLast: boolean, tableOffset: number, reuse: boolean) {
@@ -28,6 +31,7 @@ export class ChunkEntries {
     this.#isLast = isLast;
     this.#cursor = new ChunkCursor(chunk.file, tableOffset, reuse);
     this.#tableOffset = tableOffset;
+    this.#table = new WindowReader(chunk.file);
   }
 
   /**
@@ -67,16 +71,20 @@ export class ChunkEntries {
 
   /** Returns the next entry if that needs no waiting. Otherwise call `read`. */
   peek(): Uint8Array | undefined {
-    return this.#hasEnded ? undefined : this.#cursor.peek();
+    return this.#hasEnded || !this.#isListed ? undefined : this.#cursor.peek();
   }
 
   /**
    * Reads the next entry.
-   * @throws {LedgerError} `bad-chunk-end`, `truncated`, `unfinished`, and the errors of
-   * `parseEntryHeader`.
+   * @throws {LedgerError} `bad-chunk-end`, `bad-positions`, `truncated`, `unfinished`, and the
+   * errors of `parseEntryHeader`.
    */
   async read(): Promise<Uint8Array> {
-    const { name } = this.#chunk;
+    const { name, file } = this.#chunk;
+    if (!this.#hasEnded && !this.#isListed) {
+      if (this.#place + POSITION_BYTES <= file.size) await this.#table.take(this.#place, POSITION_BYTES);
+      if (!this.#isListed) throw new LedgerError("bad-positions", `the positions table of ${name} has a wrong offset`);
+    }
     const entry = await this.#cursor.next();
     const { stop } = this.#cursor;
     const isOpen = this.#tableOffset === 0;
@@ -108,13 +116,13 @@ export class ChunkEntries {
    * Checks the chunk as a whole, after its last entry.
    * @throws {LedgerError} `unfinished`, `bad-file-name`, `bad-positions`, `bad-chunk-end`.
    */
-  async checkEnd(): Promise<void> {
+  checkEnd(): void {
     const { name, last, file } = this.#chunk;
     const final = this.#previous;
     const finished = this.#tableOffset !== 0;
     if (final === undefined) throw new LedgerError("unfinished", `${name} has no entries`);
-    if (finished && !(await this.#cursor.positions.isTableOf(file, this.#tableOffset)))
-      throw new LedgerError("bad-positions", `the positions table of ${name} does not fit its entries`);
+    if (finished && this.#place !== file.size)
+      throw new LedgerError("bad-positions", `the positions table of ${name} has the wrong length`);
     if (last !== undefined && last !== final.seqno)
       throw new LedgerError("bad-file-name", `${name} ends with entry ${final.seqno}, not with the one in its name`);
     if (finished && !final.isSignature) throw new LedgerError("bad-chunk-end", `${name} does not end with a signature`);
@@ -124,6 +132,18 @@ export class ChunkEntries {
       throw new LedgerError("bad-chunk-end", `${name} is finished, but its last entry does not end the chunk`);
     if (!finished && this.#hasEnded)
       throw new LedgerError("unfinished", `the last entry of ${name} ends the chunk, but there is no positions table`);
+  }
+
+  /** Where the table has the offset of the next entry. */
+  get #place(): number {
+    return this.#tableOffset + this.#cursor.positions.count * POSITION_BYTES;
+  }
+
+  /** It is false too while that part of the table is not in memory. An open chunk has no table. */
+  get #isListed(): boolean {
+    if (this.#tableOffset === 0) return true;
+    const at = this.#table.indexOf(this.#place, POSITION_BYTES);
+    return at >= 0 && getU32(this.#table.window, at) === this.offset;
   }
 
   get #hasEnded(): boolean {

@@ -88,7 +88,7 @@ export async function checkEarlierChunk(
       work = 0;
       await pause?.();
     }
-    await entries.checkEnd();
+    entries.checkEnd();
     return check.end();
   } catch (cause) {
     if (!(cause instanceof LedgerError)) throw cause;

@@ -258,7 +258,7 @@ export class VerifierWalk {
         await this.#watcher?.handleEntry(entry.seqno, entry.publicMaps, decoded && timeOf(decoded.writeSet));
       if (yields && decoded !== undefined) yield { entry: decoded, file, offset };
     }
-    await entries.checkEnd();
+    entries.checkEnd();
   }
 
   finish(): LedgerVerified {
