@@ -23,6 +23,7 @@ const OTHER_TASKS: Readonly<Record<string, string>> = {
 /** The columns that check each promise in docs/guarantees.md, or why no column does. */
 const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Committed writes stay": ["reads", "history"],
+  "A bad disk loses no write": ["reads", "history", "copies"],
   "Reads are up to date": ["reads", "history"],
   "Appended records never change": ["events"],
   "The past stays readable": ["history", "copies"],
@@ -40,10 +41,10 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "A node without its files confirms nothing": "No operation does that. The tests of an embedded ledger do.",
   "Untrusted nodes get no secrets": "It needs an attacker. The threat model names its tests.",
   "Nodes come back by themselves": "The operations wait for it, so they fail without it.",
-  "Damage is found": "No operation damages a file. The tests of the ledger change every byte.",
+  "Damage is found": "No operation leaves damage behind. The tests of the ledger change every byte.",
   "Private maps are encrypted once": "It is about bytes, which no operation changes.",
   "Old copies reveal nothing": "No operation puts a copy back. The command's test `put-back` draws lives that do.",
-  "A start destroys nothing": "It needs damaged directories, which the tests of the node make.",
+  "A start destroys nothing": "It needs damaged directories, which the seeded test of the disk code makes.",
   "Secrets stay in private files": "The output of every test is searched for keys.",
 };
 

@@ -96,6 +96,20 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await addNode(service);
     },
   },
+  "flipped bit": {
+    needs: "damageEnd",
+    async run({ service }) {
+      // A node that is alone has nobody to ask.
+      if (service.nodes.length === 1) await addNode(service);
+      const node = service.anyNode();
+      await service.write(node);
+      await service.catchUp(node);
+      await service.world.stop(node, "killed");
+      await service.world.damageEnd?.(node);
+      await service.start([node]);
+      await service.catchUp(node);
+    },
+  },
   "lost cache": {
     async run({ service }) {
       for (const node of service.nodes) {

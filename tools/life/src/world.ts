@@ -109,6 +109,8 @@ export interface World {
   cutPowerInCheckpoint?: ((node: NodeNumber, steps: number) => boolean) | undefined;
   /** Removes the page file of a stopped node, if it has one. */
   loseCache(node: NodeNumber): Promise<void>;
+  /** Flips a bit at the end of a stopped node's open chunk. Only real processes have files. */
+  damageEnd?(node: NodeNumber): Promise<void>;
   /** The node gets other ports at its next start. Only real processes have addresses. */
   move?(node: NodeNumber): void;
 

@@ -3,7 +3,7 @@
  * the manual shows.
  */
 import { randomInt } from "node:crypto";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import {mkdtemp, readFile, readdir, rm, writeFile} from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -204,6 +204,15 @@ export class ProcessWorld implements World {
 
   async loseCache(node: NodeNumber): Promise<void> {
     await rm(join(this.#machine(node).process.dir, "pages.cache"), { force: true });
+  }
+
+  async damageEnd(node: NodeNumber): Promise<void> {
+    const folder = join(this.#machine(node).process.dir, "ledger");
+    for (const name of (await readdir(folder)).filter((each) => /^ledger_\d+$/.test(each))) {
+      const bytes = await readFile(join(folder, name));
+      bytes.writeUInt8(bytes.readUInt8(bytes.length - 1) ^ 1, bytes.length - 1);
+      await writeFile(join(folder, name), bytes);
+    }
   }
 
   async lendBackup(node: NodeNumber, isLent: boolean): Promise<void> {
