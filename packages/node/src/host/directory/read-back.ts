@@ -91,6 +91,8 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     // A recovery checks all that it can, because it makes this ledger the truth.
     const kept = pageFile && purpose === "resume" ? (pages?.lost ?? checkpointIn(pageFile)) : undefined;
     const checkpoint = typeof kept === "object" ? kept : undefined;
+    // A killed process may not have synced it. Until then, no page of the one before it is free.
+    if (checkpoint !== undefined) await pages?.sync();
     const decoder = new Replay(keys, hardState ?? NOTHING_YET);
     let closed: Uint8Array | undefined;
     const isIntact = (entry: Uint8Array): boolean => {
