@@ -192,12 +192,20 @@ test("a recovery refuses a hole, also after a start has turned it into a gap", a
   await expect(recover()).rejects.toEqual(refused("fault"));
 });
 
-test("a recovery continues after an end that may only be torn, and says so", async () => {
-  const [, dataDir] = await plain().copies();
-  change(dataDir, (bytes) => Buffer.concat([bytes, Buffer.alloc(4_096)]));
-  await (await resume(dataDir)).node.stop();
-  const recovered = await WatchedNode.start({ service: { type: "recover" }, dataDir });
+test("a recovery refuses an end that may only be torn, unless no other node can have more", async () => {
+  const tear = (dir: string): void => change(dir, (bytes) => Buffer.concat([bytes, Buffer.alloc(4_096)]));
+  const recover = (dataDir: string) => WatchedNode.start({ service: { type: "recover" }, dataDir });
+  const [, dir] = await plain().copies();
+  tear(dir);
+  await expect(recover(dir)).rejects.toThrow("may have lost confirmed writes");
+  await (await resume(dir)).node.stop();
+  await expect(recover(dir)).rejects.toThrow("may have lost confirmed writes");
+
+  const alone = await found();
+  await put(alone, "kept");
+  await alone.node.stop();
+  tear(alone.dir);
+  const recovered = await recover(alone.dir);
   expect(problemsOf(recovered)).toContain("may have lost confirmed writes");
-  expect(await get(recovered, KEYS[29])).toBe(textOf(KEYS[29]));
-  expect((await storedState(dataDir))?.gap).toBeUndefined();
+  expect(await get(recovered, "kept")).toBe("kept");
 });
