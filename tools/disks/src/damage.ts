@@ -106,7 +106,7 @@ export class Damage {
   #flip(path: string, file: StoredFile, at: number, bit: number): void {
     file.damage(Uint8Array.of((file.cached[at] ?? 0) ^ (1 << bit)), at);
     const around = Buffer.from(file.cached.slice(Math.max(0, at - AROUND_BYTES), at + AROUND_BYTES));
-    // No tag covers this bit of an entry's flags. Only its receiver notices it, at the next signature.
+    // No tag covers this bit of an entry's flags, so only its receiver notices it.
     const isChecked = /\/(ledger|snapshots)\//.test(path) && bit !== 1;
     if (isChecked && around.length > AROUND_BYTES) this.#flipped.push(around);
   }
@@ -140,7 +140,7 @@ export class Damage {
   }
 }
 
-/** A node gets over damage of its last entries, of its page file, and of one copy of a small file. */
+/** A node gets over damage of its last entries, its page file, or one copy of a small file. */
 function stopsStart({ disk }: Machine, { kind, path, file, wasLastChunk }: Harm, isAlone: boolean): boolean {
   const [now = path] = [...disk.names].find(([, named]) => named === file) ?? [];
   if (now.includes("/snapshots/")) return true;

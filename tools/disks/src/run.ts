@@ -1,4 +1,4 @@
-/** One seeded run: a service takes writes among faults, the faults end, and the rules are checked. */
+/** One seeded run: a service takes writes among faults, and then the faults end. */
 import { nativeSuite } from "@sealane/crypto/native";
 import { simulatedKeyWrapping, simulatedSuite } from "@sealane/crypto/simulated";
 import { SeededRandom } from "@sealane/sim";

@@ -15,7 +15,7 @@ type Hindrance = "isFull" | "failsToRead";
 export class Scene {
   readonly world: World;
   readonly machines: readonly Machine[];
-  /** Only these get damage: none, one, or all. Each machine can crash, be full, and fail to read. */
+  /** Only these get damage: none, one, or all. Any machine can crash, be full, or fail to read. */
   readonly badDisks: readonly Machine[];
   readonly writes: Writes;
   readonly damage: Damage;

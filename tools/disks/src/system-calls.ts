@@ -1,4 +1,4 @@
-/** How one process reaches a virtual disk. A call has its effect at once, and ends a little later. */
+/** How one process reaches a virtual disk. A call takes effect at once, and ends soon after. */
 import type { Stats } from "node:fs";
 import { normalize } from "node:path/posix";
 import type { DiskFile, LocalDisk } from "@sealane/ledger/files";

@@ -1,4 +1,4 @@
-/** Planted faults quote the sources. If you change a quoted line, correct the quote in faults.ts. */
+/** Planted faults quote the sources. If you change a quoted line, correct it in faults.ts. */
 import { expect, test } from "vitest";
 import { plant } from "../../../packages/sim/test/mutants/plant.js";
 import { DISK_FAULTS } from "./faults.js";
