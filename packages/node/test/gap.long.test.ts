@@ -92,7 +92,7 @@ test.each(["a bit in its middle", "no open chunk"])(
     const dirs = await paged().copies();
     HARMS[harm](dirs[0]);
     expect(readdirSync(dirs[0])).toContain("pages.cache");
- await expectToHeal(dirs, 0, SMALL_CACHE);
+    await expectToHeal(dirs, 0, SMALL_CACHE);
   },
 );
 
