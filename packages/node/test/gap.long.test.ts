@@ -76,15 +76,17 @@ async function expectToHeal(dirs: readonly string[], index: number, options = {}
   return damaged;
 }
 
-test.each(Object.keys(HARMS).flatMap((harm) => [0, 1].map((index) => [harm, index] as const)))(
-  "with %s, node %i notes a gap, and gets its entries again",
-  async (harm, index) => {
-    const dirs = await plain().copies();
-    const name = basename(openChunk(dirs[index]));
-    HARMS[harm](dirs[index]);
-    expect(problemsOf(await expectToHeal(dirs, index))).toContain(name);
-  },
-);
+// The seeded test of the disk code has the variations.
+test.each([
+  ["a bit in its header", 0],
+  ["a bit in its last entry", 1],
+  ["no open chunk", 0],
+] as const)("with %s, node %i notes a gap, and gets its entries again", async (harm, index) => {
+  const dirs = await plain().copies();
+  const name = basename(openChunk(dirs[index]));
+  HARMS[harm](dirs[index]);
+  expect(problemsOf(await expectToHeal(dirs, index))).toContain(name);
+});
 
 test.each(["a bit in its middle", "no open chunk"])(
   "with %s, a checkpoint may be ahead of the ledger",

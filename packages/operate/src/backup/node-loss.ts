@@ -22,13 +22,15 @@ export async function lossIn(dataDir: DataDir): Promise<NodeLoss | undefined> {
 async function look(dataDir: DataDir): Promise<NodeLoss | undefined> {
   const { disk, clock } = dataDir.environment;
   // A node notes an entry as durable after it has written it. So the record is read first.
-  const state = await dataDir.readHardState().catch(() => undefined); // The caller reports that.
-  if (state?.gap !== undefined)
+  const state = await dataDir.readHardState().catch(() => undefined);
+  if (state === undefined)
+    return { type: "hole", what: "the node's state.json cannot be read, and only that file shows a loss of entries" };
+  if (state.gap !== undefined)
     return { type: "gap", what: "the node's disk has lost entries, and no other node has sent them again yet" };
   const snapshot = newestSnapshot((await dataDir.names("snapshots")).map((name) => ({ name })));
   const files = (await liveChunks(disk, dataDir.ledgerPath, clock).catch(unlessMissing)) ?? [];
   try {
-    const { end } = await scanFiles(files, Math.max(state?.commitSeqno ?? 0, state?.durable?.seqno ?? 0), snapshot);
+    const { end } = await scanFiles(files, Math.max(state.commitSeqno, state.durable?.seqno ?? 0), snapshot);
     if (end.type === "hole") return { type: "hole", what: describeHole(end) };
     if (end.type === "whole" || !end.mayBeDamaged) return undefined;
     return {

@@ -3,7 +3,7 @@
  * the manual shows.
  */
 import { randomInt } from "node:crypto";
-import {mkdtemp, readFile, readdir, rm, writeFile} from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
