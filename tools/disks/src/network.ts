@@ -97,11 +97,12 @@ export class Network {
         else resolve(responseOf(reply, clock));
       };
       if (from !== url.hostname && [from, url.hostname].includes(this.#isolated ?? "")) return;
-      clock.after(REQUEST_MS, async () => {
+      const carry = async (): Promise<void> => {
         const reply = await this.serve(url.hostname, { ...request, remoteAddress: "192.0.2.1" });
         for (const piece of reply?.pieces ?? []) this.#count(url.hostname, piece);
         clock.after(REQUEST_MS, () => arrive(reply));
-      });
+      };
+      clock.after(REQUEST_MS, () => void carry().catch(reject));
     });
   }
 

@@ -10,6 +10,7 @@ import * as supplied from "@sealane/crypto/input";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import * as ledger from "@sealane/ledger";
 import { parseEntryHeader, parseStatement, splitEntries, statementText } from "@sealane/ledger/append";
+import * as names from "@sealane/ledger/names/internal";
 import {
   ReceiptError,
   suiteCrypto,
@@ -336,6 +337,11 @@ export function decoders(world: LoneCore): Target[] {
     ),
     bytes("decodeSnapshot", [snapshot], (input) => decodeSnapshot(suite, undefined, input), 2),
     text("parseSnapshotName", ["snapshot_61_62.committed"], parseSnapshotName),
+    text("parseChunkName", ["ledger_1-60.committed", "ledger_61"], names.parseChunkName),
+    text("parseChunkNames", ["ledger_1-60.committed ledger_61"], (list) => names.parseChunkNames(list.split(" "))),
+    text("parseTailName", ["tail_61-70"], names.parseTailName),
+    text("parseCheckpointName", ["checkpoint_70.json"], names.parseCheckpointName),
+    text("parseAsideMark", ["aside_61.ignored"], names.parseAsideMark),
     bytes(
       "verifyReceipt",
       [ask(`/tx/${txId}/receipt`), ask(`/tx/${txId}/receipt?form=cose`)],

@@ -36,6 +36,7 @@ export async function damageEntry(folder: string, entry: number | string, field:
   }
   const position = (field === "value" ? end : start) + FIELDS[field];
   const file = await open(chunk.path, "r+");
-  await file.write(Uint8Array.of(bytes.readUInt8(position) ^ BIT), 0, 1, position).finally(() => file.close());
+  await file.write(Uint8Array.of(bytes.readUInt8(position) ^ BIT), 0, 1, position);
+  await file.close();
   return chunk.path;
 }

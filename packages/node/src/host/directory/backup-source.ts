@@ -98,10 +98,12 @@ export async function noteBackupIn(
       if (errorCode(error) !== "EEXIST") throw error;
       return disk.open(path, "write");
     });
-    await file
-      .truncate(0)
-      .then(() => file.write([utf8(`${lastSeqno ?? ""}`)], 0))
-      .finally(() => file.close());
+    try {
+      await file.truncate(0);
+      await file.write([utf8(`${lastSeqno ?? ""}`)], 0);
+    } finally {
+      await file.close();
+    }
   } catch (error) {
     if (!["EACCES", "EPERM", "EROFS"].includes(errorCode(error) ?? "")) onFailed?.(error);
   }
