@@ -125,7 +125,7 @@ export class Configurations {
     return this.every(({ nodes }) => nodes.filter(holds).length >= quorum(nodes.length));
   }
 
-  /** Whether `holds` is true for every configuration. False if there is none. */
+  /** Whether there is a configuration, and `holds` is true for each one. */
   every(holds: (configuration: Configuration) => boolean): boolean {
     return this.#list.length > 0 && this.#list.every(holds);
   }
