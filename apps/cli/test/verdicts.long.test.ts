@@ -146,8 +146,7 @@ describe.each(rows)("%s", (verdict, ...cells) => {
   const cases = columns.flatMap((column, index) => {
     const hasOthers = column !== "start, alone";
     const canBeAlone = column !== "start, with others" && verdict !== "hole, as a gap";
-    const [cell, alone = cell] = cells[index].split("; alone: ");
-    return [...(canBeAlone ? [[column, alone, 1]] : []), ...(hasOthers ? [[column, cell, 3]] : [])];
+    return [...(canBeAlone ? [1] : []), ...(hasOthers ? [3] : [])].map((nodes) => [column, cells[index], nodes]);
   });
 
   test.each(cases)("%s: %s (%i nodes)", async (column, cell, nodes) => {

@@ -171,7 +171,19 @@ test("a gap locks out earlier releases", async () => {
   expect(problemsOf(node)).not.toContain("trust its file");
 });
 
-test.each(Object.keys(HARMS))("with %s, a node that is alone refuses, and changes nothing", async (harm) => {
+test("a node that is alone writes a damaged header again, and has every entry", async () => {
+  const alone = await found();
+  for (const key of KEYS) await put(alone, key, textOf(key));
+  await alone.node.stop();
+  HARMS["a bit in its header"](alone.dir);
+  const resumed = await resume(alone.dir);
+  expect(problemsOf(resumed)).toContain("ledger_1 has a damaged header");
+  for (const key of KEYS) expect(await get(resumed, key)).toBe(textOf(key));
+  await resumed.node.stop();
+  expect(await verifyDirectory(alone.dir)).toMatchObject({ ok: true });
+});
+
+test.each(Object.keys(HARMS).slice(1))("with %s, a node that is alone refuses, and changes nothing", async (harm) => {
   const alone = await found();
   for (const key of KEYS) await put(alone, key, textOf(key));
   await alone.node.stop();
@@ -194,7 +206,7 @@ test("a recovery refuses a hole, also after a start has turned it into a gap", a
   await expect(recover()).rejects.toEqual(refused("fault"));
 });
 
-test("a recovery refuses an end that may only be torn, unless no other node can have more", async () => {
+test("a recovery refuses an end that may only be torn", async () => {
   const tear = (dir: string): void => change(dir, (bytes) => Buffer.concat([bytes, Buffer.alloc(4_096)]));
   const recover = (dataDir: string) => WatchedNode.start({ service: { type: "recover" }, dataDir });
   const [, dir] = await plain().copies();
@@ -207,7 +219,9 @@ test("a recovery refuses an end that may only be torn, unless no other node can 
   await put(alone, "kept");
   await alone.node.stop();
   tear(alone.dir);
-  const recovered = await recover(alone.dir);
-  expect(problemsOf(recovered)).toContain("may have lost confirmed writes");
-  expect(await get(recovered, "kept")).toBe("kept");
+  await expect(recover(alone.dir)).rejects.toThrow("may have lost confirmed writes");
+  const resumed = await resume(alone.dir);
+  expect(problemsOf(resumed)).toContain("may have lost confirmed writes");
+  await resumed.node.stop();
+  expect(await get(await recover(alone.dir), "kept")).toBe("kept");
 });

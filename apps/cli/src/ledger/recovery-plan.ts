@@ -14,6 +14,8 @@ import { formatTxId, type TxId } from "@sealane/wire";
 import { checkApp } from "../app.js";
 import { CliError } from "../cli-error.js";
 
+const NO_RECORD = "lost: perhaps later entries too. Only state.json could show that, and it is missing";
+
 export interface RecoveryPlan {
   readonly kept: string;
   /** The line about the first entries, if the node's disk lacks them. */
@@ -37,7 +39,8 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
       dropped: [
         ...(written > last.seqno ? [`lost: ${unsigned}, which no signature covers`] : []),
         ...(damage === undefined ? [] : [`lost: what cannot be read after that (${damage})`]),
-        // The host of an attested node could write anything into that note.
+        // The host of an attested node could write anything into these notes.
+        ...(!isAttested && (await storedState(dataDir)) === undefined ? [NO_RECORD] : []),
         ...(isAttested ? [] : await knownLoss(dataDir, last)),
       ],
     };
@@ -91,7 +94,7 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean, app
   const to = result.lastSigned === undefined ? "--to" : `--to ${formatTxId(result.lastSigned)}`;
   if (end.type === "hole") throw refusal(`the ledger is damaged: ${describeHole(end)}`, to);
   if (noted > last) throw refusal(`the ledger has lost the entries ${last + 1} to ${noted}, which its node had`, to);
-  if (state?.hasPeers === true && (mayLackEntries(end) || state.gap !== undefined))
+  if (mayLackEntries(end) || state?.gap !== undefined)
     throw refusal(`the ledger may have lost confirmed writes after entry ${last}: its end was torn or damaged`, to);
   await checkApp(app, { files: filesOf(dataDir, isAttested), last, keys: isAttested ? undefined : dataDir });
 }

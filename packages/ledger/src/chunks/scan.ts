@@ -20,7 +20,7 @@ import {
   POSITION_BYTES,
   PUBLIC_OFFSET,
 } from "../limits.js";
-import { openChunkName } from "../names.js";
+import { type ChunkName, openChunkName } from "../names.js";
 import { ChunkCursor, tableOffsetOf } from "./chunk-cursor.js";
 import type { ChunkFile } from "./chunk-walk.js";
 import { entriesAfter, LeafCheck, seqnoIn, touchesLostSector, vouchedBy, withOwnLength } from "./damage-signs.js";
@@ -102,7 +102,7 @@ export async function scanTail(tail: readonly ChunkFile[], before: number, optio
   let after = before;
   for (const [index, chunk] of tail.entries()) {
     const previous = chunks.at(-1);
-    if (previous !== undefined && chunk.first !== after + 1) throw notFollowing(chunk.name, previous.name, after);
+    if (previous !== undefined && chunk.first !== after + 1) throw notFollowing(chunk, previous.name, after);
     const scanned = await scanChunk(chunk, options);
     chunks.push(scanned);
     after = chunk.first + scanned.positions.count - 1;
@@ -126,8 +126,10 @@ export function describeHole({ file, after, through }: Hole): string {
   return `${file} is damaged or missing after entry ${after}, but entry ${through.seqno} was durable`;
 }
 
-export function notFollowing(name: string, previous: string, last: number): LedgerError {
-  return new LedgerError("corrupt", `${name} does not follow ${previous}, which ends with entry ${last}`);
+export function notFollowing({ name, first }: ChunkName, previous: string, last: number): LedgerError {
+  const missing = `. The file with the entries ${last + 1} to ${first - 1} is missing, so copy it from another node or a backup`;
+  const what = `${name} does not follow ${previous}, which ends with entry ${last}`;
+  return new LedgerError("corrupt", what + (first > last + 1 ? missing : ""));
 }
 
 async function scanChunk(chunk: ChunkFile, options: ScanOptions): Promise<ScannedChunk> {

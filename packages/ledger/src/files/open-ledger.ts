@@ -225,7 +225,7 @@ async function findChunks(
   for (const [index, name] of names.slice(0, tailStart + 1).entries()) {
     const previous = older.at(-1);
     if (previous !== undefined && (name.first !== previous.last + 1 || (name.committed && !previous.committed)))
-      throw notFollowing(name.name, previous.name, previous.last);
+      throw notFollowing(name, previous.name, previous.last);
     if (index === tailStart) break;
     const { last = neededFrom, committed } = name;
     const isUnread = committed && last < neededFrom && index < names.length - OPENED_MIN;

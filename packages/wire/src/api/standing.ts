@@ -68,6 +68,8 @@ export function levelText(level: number, all: number): string {
 /** A bare majority elects no primary if one of its nodes has a gap. */
 function noPrimaryText(hasGap: boolean, isOneMissing: boolean): string {
   const choosing = "no primary yet: the nodes are choosing one";
+  const noCopy = "If that lasts, no node has them. Put a good copy of the ledger back, or restore a backup";
+  if (hasGap && !isOneMissing) return `no primary yet: this node may have lost entries. ${noCopy}`;
   if (hasGap) return "no primary yet: this node may have lost entries, so the choice may need all nodes";
   return isOneMissing ? `${choosing}. If that lasts, start the missing nodes` : choosing;
 }

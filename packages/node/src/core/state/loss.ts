@@ -6,7 +6,7 @@ import type { Gap } from "@sealane/consensus";
 import { describeHole, type LedgerEnd } from "@sealane/ledger/internal";
 import { formatTxId, seqno, type TxId, view } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
-import { FORMATS_WITH_GAPS } from "./formats.js";
+import { FORMATS_WITH_GAPS, FORMATS_WITH_RECORD } from "./formats.js";
 import type { HardState, Replay } from "./replay.js";
 
 /** Something that was durable or committed is missing. */
@@ -32,7 +32,8 @@ export function lossIn(
   snapshot: { readonly name: string; readonly seqno: number } | undefined,
   countsGap: boolean,
 ): Loss | undefined {
-  const hole = end?.type === "hole" ? end : undefined;
+  // A damaged header or table has cost no entry that the node knows of. The repair writes it again.
+  const hole = end?.type === "hole" && end.through.seqno > end.after ? end : undefined;
   const noted = Math.max(commitSeqno, durable.seqno, (countsGap && gap?.had.seqno) || 0);
   const last = Math.max(noted, hole?.through.seqno ?? 0, snapshot?.seqno ?? 0);
   if (hole === undefined && last <= ledger.lastSeqno) return undefined;
@@ -72,13 +73,17 @@ export function withGap(replay: Replay, loss: Loss | undefined, release: string)
 export function lossError(replay: Replay, { through, why }: Loss, purpose: Purpose): FaultError {
   const first = replay.state.ledger.lastSeqno + 1;
   const entries = through.seqno > first ? `the entries ${first} to ${through.seqno}` : `entry ${first}`;
-  const what = through.seqno < first ? "is damaged" : `has lost ${entries}`;
-  return damagedError(replay, `${what}: ${why}`, purpose);
+  // The record of an earlier release has no checksum.
+  const isChecked = (replay.hardState.needs?.formats ?? 0) >= FORMATS_WITH_RECORD;
+  const doubt = isChecked
+    ? ""
+    : ' If "sealane ledger verify" finds the files intact, state.json may be the damaged one.';
+  return damagedError(replay, `has lost ${entries}: ${why}${doubt}`, purpose);
 }
 
-/** A recovery would drop for good what another node may still have. */
+/** A recovery would drop those entries for good. */
 export function doubtError(replay: Replay): FaultError {
-  const what = `may have lost confirmed writes after entry ${replay.state.ledger.lastSeqno}`;
+  const what = `may have lost confirmed writes after entry ${signedSeqno(replay)}`;
   return damagedError(replay, `${what}, because its end was torn by a power cut, or damaged.`, "recover");
 }
 
@@ -97,7 +102,7 @@ function damagedError(replay: Replay, what: string, purpose: Purpose): FaultErro
  * write, so it also speaks of an end that may have lost nothing.
  * @param keptPaths - The files that keep what it has cut.
  */
-export function lossText(replay: Replay, end: LedgerEnd, keptPaths: readonly string[], purpose: Purpose): string {
+export function lossText(replay: Replay, end: LedgerEnd, keptPaths: readonly string[]): string {
   const { lastSeqno } = replay.state.ledger;
   const { gap } = replay.hardState;
   const kept = keptPaths.length === 0 ? "" : `, and keeps the rest in ${keptPaths.join(" and ")}`;
@@ -105,10 +110,15 @@ export function lossText(replay: Replay, end: LedgerEnd, keptPaths: readonly str
   const known = end.type === "hole" ? describeHole(end) : had;
   const advice = known ? `${known}. Check the disk` : "After a power failure that is normal. Otherwise check the disk";
   const next =
-    gap !== undefined && purpose === "resume"
+    gap !== undefined
       ? ". The other nodes send it the entries again, and until then its vote counts for less"
       : ", because it may have lost confirmed writes";
-  return `it continues after entry ${lastSeqno}${kept}. ${advice}${next}`;
+  return `it continues after entry ${signedSeqno(replay)}${kept}. ${advice}${next}`;
+}
+
+/** A start keeps the entries after the last signature only until the next election. */
+function signedSeqno({ lastSignatures }: Replay): number {
+  return lastSignatures.at(-1)?.seqno ?? 0;
 }
 
 function later(a: TxId, b: TxId): TxId {

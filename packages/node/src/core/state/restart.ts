@@ -182,7 +182,7 @@ export class Restart<Snapshot extends StoredSnapshot> {
       if (loss !== undefined || isInDoubt) replay.handleLoss(withGap(replay, loss, release.name));
     } else if (loss !== undefined) {
       throw lossError(replay, { ...loss, why: `${loss.why}.${this.#skipped.join("")}` }, this.#purpose);
-    } else if (isRecovery && hasPeers && (isInDoubt || hardState?.gap !== undefined)) {
+    } else if (isRecovery && (isInDoubt || hardState?.gap !== undefined)) {
       throw doubtError(replay);
     }
     return ahead;

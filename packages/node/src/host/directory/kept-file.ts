@@ -118,7 +118,9 @@ export class KeptFile<T extends object> {
     const state = (name: string): string => (present.includes(name) ? "damaged" : "missing");
     const second = present.includes(copy) ? `its copy ${copy} is damaged` : `it has no copy ${copy}`;
     const what = `${join(this.#files.path, original)} is ${state(original)}${this.#usesCopy ? `, and ${second}` : ""}`;
-    return new NodeError("data-dir-damaged", `${what}. Put a good copy back, or let a new node join in its place.`);
+    const restore = "give this directory to `sealane ledger recover-secrets`, and then to `sealane restore`";
+    const ways = `Put a good copy back, or let a new node join in its place. If it was the last node, ${restore}`;
+    return new NodeError("data-dir-damaged", `${what}. ${ways} with a new --data-dir.`);
   }
 
   async #store(value: T, addsCopy: boolean, hadCopy: boolean): Promise<void> {

@@ -188,7 +188,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     }
     const { storage: ledger, keptPaths } = await found.open();
     if (mayLackEntries(end) || replay.hardState.gap !== undefined) {
-      const why = lossText(replay, end, keptPaths, purpose);
+      const why = lossText(replay, end, keptPaths);
       dataDir.observer?.({ type: "problem", what: READ_END, why, atMs: dataDir.environment.clock.nowMs() });
     }
     if (lastSeqno < firstSeqno) ledger.startAfter(start);

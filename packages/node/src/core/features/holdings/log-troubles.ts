@@ -6,7 +6,8 @@ import type { Outputs } from "../../../base/outputs.js";
 const VOTE = "vote like the other nodes";
 const GAP =
   "its disk may have lost entries that it had confirmed. It gets them from the primary. " +
-  "If the service has no primary, start all of its other nodes";
+  "If the service has no primary, start all of its other nodes. " +
+  "If it still uses the formats of release 0.5.0, restart its primary while all other nodes run";
 
 export class LogTroubles {
   readonly #outputs: Pick<Outputs, "observe">;
