@@ -12,7 +12,7 @@ import { StateFile } from "./state-file.js";
 
 const KIND = { name: "a.private.json", shape: shape.object({ key: shape.anyText }), mode: 0o600 };
 const NAMES = ["a.private.json", "a.copy.private.json"] as const;
-const VALUE = { key: "top secret" };
+const VALUE = { key: "top hidden" };
 const UNBOUND = { view: view(3), votedFor: undefined, commitSeqno: seqno(7), promisedMs: 500 };
 const BOUND = { ...UNBOUND, needs: { formats: 5, release: "0.6.0" }, durable: { view: view(3), seqno: seqno(9) } };
 
@@ -95,7 +95,7 @@ it("names both files if each has a flipped bit, and quotes neither", async () =>
     .catch((thrown) => thrown);
   expect(error).toMatchObject({ code: "data-dir-damaged", message: expect.stringContaining(NAMES[1]) });
   expect(error.message).toContain(NAMES[0]);
-  expect(`${error.stack} ${error.cause}`).not.toContain("secret");
+  expect(`${error.stack} ${error.cause}`).not.toContain("hidden");
 });
 
 it("makes no copy that nobody has asked for, also while no file can be read", async () => {
