@@ -81,6 +81,8 @@ export class StoredFile {
       const source = random.chance(keeps) && cached.length >= size ? cached : durable;
       bytes.set(source.subarray(start, Math.min(start + SECTOR_BYTES, size)), start);
     }
+    // A torn entry may keep its frame, and must not count as intact.
+    this.#damages.push({ at: durable.length, original: cached.slice(durable.length) });
     this.cached = bytes;
     this.sync();
     return !equalBytes(bytes, cached.subarray(0, size));
