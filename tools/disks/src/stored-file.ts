@@ -82,7 +82,8 @@ export class StoredFile {
       bytes.set(source.subarray(start, Math.min(start + SECTOR_BYTES, size)), start);
     }
     // A torn entry may keep its frame, and must not count as intact.
-    this.#damages.push({ at: durable.length, original: cached.slice(durable.length) });
+    const at = bytes.findIndex((byte, index) => index >= durable.length && byte !== cached[index]);
+    if (at >= 0) this.#damages.push({ at, original: cached.slice(at, at + 1) });
     this.cached = bytes;
     this.sync();
     return !equalBytes(bytes, cached.subarray(0, size));
