@@ -26,6 +26,8 @@ export interface World extends Pick<Caller, "syncsWrites" | "syncMsMax"> {
   readonly suite: CryptoSuite;
   readonly wrapping: KeyWrapping;
   readonly options: Partial<NodeOptions>;
+  /** Aborts after the run. Node.js keeps a signal with listeners, and so its node, until then. */
+  readonly signal: AbortSignal;
   /** Adds a line to the story of the run. */
   tell(line: string): void;
 }
@@ -69,13 +71,13 @@ export class Machine {
 
   /** Resolves when the node listens or has failed, and never if it is killed before. */
   async start(service: NodeOptions["service"] = { type: "resume" }): Promise<void> {
-    const { time, options: shared, tell } = this.#world;
+    const { time, options: shared, signal, tell } = this.#world;
     const clock = time.newProcess();
     this.#process = clock;
     this.starts += 1;
     const [node, api] = [1, 2].map((port) => ({ host: this.name, port }));
     const observer = (event: NodeEvent): void => this.#observe(event);
-    const options = { ...shared, dataDir: DATA_DIR, service, observer, observeTraffic: false };
+    const options = { ...shared, dataDir: DATA_DIR, service, observer, observeTraffic: false, signal };
     const fail = (error: unknown): void => {
       if (clock.hasEnded) return;
       const wasRunning = this.node !== undefined;

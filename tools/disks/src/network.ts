@@ -90,7 +90,7 @@ export class Network {
     return new Promise((resolve, reject) => {
       signal.throwIfAborted();
       const abort = (): void => reject(signal.reason);
-      signal.addEventListener("abort", abort);
+      signal.addEventListener("abort", abort, { once: true });
       const arrive = (reply: Reply | undefined): void => {
         signal.removeEventListener("abort", abort);
         if (reply === undefined) reject(systemError("ECONNREFUSED", url.host));

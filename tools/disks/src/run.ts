@@ -1,4 +1,5 @@
 /** One seeded run: a service takes writes among faults, and then the faults end. */
+import { setMaxListeners } from "node:events";
 import { nativeSuite } from "@sealane/crypto/native";
 import { simulatedKeyWrapping, simulatedSuite } from "@sealane/crypto/simulated";
 import { SeededRandom } from "@sealane/sim";
@@ -30,6 +31,8 @@ export async function run(seed: number): Promise<Run> {
   const network = new Network(random);
   const time = new VirtualTime(network.frames);
   const story: string[] = [];
+  const ended = new AbortController();
+  setMaxListeners(0, ended.signal);
   const world: World = {
     random,
     time,
@@ -42,6 +45,7 @@ export async function run(seed: number): Promise<Run> {
     syncsWrites: random.chance(0.5),
     // With slow syncs, a power cut finds unsynced entries on all nodes at once.
     syncMsMax: random.pick([2, 4, 30]),
+    signal: ended.signal,
     tell: (line) => void story.push(`${(time.elapsedMs / 1_000).toFixed(3).padStart(8)} ${line}`),
   };
   let scene: Scene | undefined;
@@ -58,7 +62,9 @@ export async function run(seed: number): Promise<Run> {
         ? { rule: error.rule, message: error.message }
         : { rule: "no exception", message: (error instanceof Error && error.stack) || errorMessage(error) },
   );
-  return { seed, story, failure, counts: scene?.counts ?? {} };
+  const result = { seed, story: [...story], failure, counts: scene?.counts ?? {} };
+  ended.abort();
+  return result;
 }
 
 async function live(scene: Scene): Promise<void> {
