@@ -6,8 +6,8 @@ export {
   readEncryptionKey,
   readMemberKey,
   readPrivateKey,
-  readServiceCertificate,
   readTlsIdentity,
   type TlsInput,
 } from "./files/keys.js";
 export { readInputFile, shownPath } from "./files/read-file.js";
+export { readServiceCertificate } from "./files/service-certificate.js";

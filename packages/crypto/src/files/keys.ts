@@ -5,13 +5,13 @@
 
 import { createPrivateKey, createPublicKey, type KeyObject, X509Certificate } from "node:crypto";
 import { readCertificate } from "../certificates/read-certificate.js";
-import { spkiPoint } from "../encoding/curves.js";
 import { pemEncode } from "../encoding/pem.js";
 import type { Block } from "../input/armor.js";
 import { readBlocks, wrongKind } from "../input/blocks.js";
 import { readCertificates, readChain, readPublicKey } from "../input/certificates.js";
 import { InputError } from "../input/errors.js";
 import { MODULUS_BITS } from "../suites/key-wrapping.js";
+import { orUndefined } from "./or-undefined.js";
 import { systemCode } from "./read-file.js";
 
 type Input = Uint8Array | string;
@@ -52,23 +52,6 @@ export function readMemberKey(input: Input): string {
  */
 export function readEncryptionKey(input: Input): string {
   return pemEncode("PUBLIC KEY", encryptionKey(publicKeyIn(input)).export({ format: "der", type: "spki" }));
-}
-
-/**
- * Reads the certificate of one service. A node's certificate may come with it.
- * @returns One block of PEM.
- * @throws {InputError}
- */
-export function readServiceCertificate(input: Input): string {
-  const all = readCertificates(input);
-  const [service, ...others] = all.filter((der) => {
-    const fields = orUndefined(() => readCertificate(der));
-    return fields !== undefined && spkiPoint(fields.spki) !== undefined && (fields.isCa || all.length === 1);
-  });
-  const advice = "Use the file service.pem of a node";
-  if (service === undefined) throw new InputError("wrong-kind", `it is not from a Sealane service. ${advice}`);
-  if (others.length > 0) throw new InputError("ambiguous", `it holds ${others.length + 1} authorities. ${advice}`);
-  return pemEncode("CERTIFICATE", service);
 }
 
 /** What one side of TLS proves its name with. Both may be the content of the same file. */
@@ -159,13 +142,5 @@ function about<T>(part: string, read: () => T): T {
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     throw new InputError(error.code, `${part}: ${error.message}`);
-  }
-}
-
-function orUndefined<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
   }
 }

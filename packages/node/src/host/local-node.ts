@@ -52,9 +52,8 @@ export class LocalNode implements RunningNode {
   readonly #stopping = new AbortController();
   readonly #clock: Clock;
   readonly #startedMs: number;
-  readonly #site: Site;
+  readonly #site: Site & Pick<Setup, "peers">;
   readonly #ports: NodePorts;
-  readonly #peers: WithPeers | undefined;
   readonly nodeId: NodeId;
   readonly nodeAddress: string;
   readonly apiAddress: string;
@@ -88,7 +87,6 @@ export class LocalNode implements RunningNode {
         : undefined;
     this.#site = { ...setup, record: new NodeRecord(dataDir, ports.whereabouts), pages, signal };
     this.#ports = ports;
-    this.#peers = setup.peers;
     ({ nodeId: this.nodeId, nodeAddress: this.nodeAddress, apiAddress: this.apiAddress } = ports.whereabouts);
     this.apiUrl = `https://${this.apiAddress}`;
     this.webAddress = ports.webAddress;
@@ -174,7 +172,10 @@ export class LocalNode implements RunningNode {
     const others = state.nodes.filter((node) => countsForMajorities(node) && node.id !== this.nodeId);
     if (others.length === 0 || !standingOf(state).canCommit) return; // nobody could take over
     const enough = deadline(this.#site.signal, patienceOf(this.#site.settings.timing), this.#clock);
-    await Promise.race([this.#host?.leave(), new Promise((resolve) => enough.addEventListener("abort", resolve))]);
+    await Promise.race([
+      this.#host?.leave(),
+      new Promise((resolve) => enough.addEventListener("abort", resolve, { once: true })),
+    ]);
   }
 
   stop(): Promise<void> {
@@ -244,7 +245,7 @@ export class LocalNode implements RunningNode {
     void host.retired.promise.then(() => this.#noteRetired(host));
     this.#scrubFiles(beginning, host).catch(this.#fail);
     this.#scrubIndexes(beginning, host).catch(this.#fail);
-    const peers = this.#peers;
+    const { peers } = this.#site;
     if (peers !== undefined) {
       host.onFarBehind = (wanted) =>
         void this.#keepDirectory(this.#skipAhead(peers, host, beginning, wanted)).catch(this.#fail);

@@ -8,7 +8,7 @@
 import { pemEncode } from "@sealane/crypto";
 import type { Frame, FrameVerdict } from "@sealane/transport";
 import type { NodeState } from "@sealane/wire/api";
-import { stopping } from "../base/errors.js";
+import { RequestError, stopping } from "../base/errors.js";
 import { type Answer, type ClientConnection, type ClientRequest, refusal } from "../base/request.js";
 import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import type { Input } from "../core/input.js";
@@ -16,7 +16,6 @@ import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
 import type { ApiRequest, FileAnswer } from "./api/api-server.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
-import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
 import { CheckpointKeeper } from "./directory/checkpoint-keeper.js";
 import { unlessLostPage } from "./directory/page-storage.js";
 import type { SnapshotFileOutput } from "./directory/snapshot-store.js";
@@ -25,7 +24,6 @@ import { issuerFollower } from "./issuer-keys.js";
 import { askNetwork, otherUrls } from "./joining/ask-network.js";
 import type { Asker } from "./joining/node-client.js";
 import { OpenCalls } from "./open-calls.js";
-import { pastEndpoint } from "./past/past-endpoint.js";
 import { PastHost } from "./past/past-host.js";
 import type { NodePorts } from "./ports.js";
 import type { Clock } from "./shared/clock.js";
@@ -34,8 +32,12 @@ import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
 import type { Beginning, Site } from "./start/beginning.js";
 import { ticker } from "./ticker.js";
 import { timeKeeper } from "./time-keeper.js";
+import type { WithPeers } from "./with-peers.js";
 
 const WORK: Input = { type: "work" };
+
+/** It sends files to other nodes, so an embedded ledger has none. */
+type FileEndpoint = { handle(request: ApiRequest): Promise<Answer | FileAnswer> } | undefined;
 
 export class NodeHost {
   readonly core: NodeCore;
@@ -56,9 +58,9 @@ export class NodeHost {
   readonly #storage: Storage;
   readonly #checkpoints: CheckpointKeeper | undefined;
   #lastState: NodeState;
-  readonly #snapshots: ReturnType<typeof snapshotEndpoint>;
+  readonly #snapshots: FileEndpoint;
   readonly #past: PastHost;
-  readonly #pastEndpoint: ReturnType<typeof pastEndpoint>;
+  readonly #pastEndpoint: FileEndpoint;
   readonly #calls = new OpenCalls(this);
   #turnIsDue = false;
   readonly #ticker: ReturnType<typeof ticker>;
@@ -72,7 +74,12 @@ export class NodeHost {
    * @param onFailed - Must stop this host at once, because the core must get no more input. It also
    * hears when a page is lost.
    */
-  constructor(site: Site, ports: NodePorts, beginning: Beginning, onFailed: (error: unknown) => void) {
+  constructor(
+    site: Site & { readonly peers?: WithPeers },
+    ports: NodePorts,
+    beginning: Beginning,
+    onFailed: (error: unknown) => void,
+  ) {
     const { core, keyring, start, ledger, snapshots, state } = beginning;
     const { app, observer } = site.settings;
     this.core = core;
@@ -100,7 +107,7 @@ export class NodeHost {
       ask: async (url) => (await askNetwork(url, this.asker))?.aheadMs,
     });
     ports.setCertificate(keyring);
-    this.#snapshots = snapshotEndpoint(snapshots, core, clock);
+    this.#snapshots = site.peers?.snapshotEndpoint(snapshots, core, clock);
     this.#storage = storageOf(ledger, site.dataDir, "replay" in start ? start.replay : undefined, {
       onPersisted: (token) => this.handle({ type: "persisted", token }),
       onBound: (formats) => this.handle({ type: "bound", formats }),
@@ -122,7 +129,7 @@ export class NodeHost {
     this.#time.start();
     clock.soon(this.#time.compare);
     this.#past = new PastHost(site, ledger, this);
-    this.#pastEndpoint = pastEndpoint(this.#past.files, core, site.problems, clock);
+    this.#pastEndpoint = site.peers?.pastEndpoint(this.#past.files, core, site.problems, clock);
     this.#issuers = new Map(app.issuers.map((issuer) => [issuer, issuerFollower(issuer, this, observer)]));
     for (const follower of this.#issuers.values()) follower.follow(this.#stopping.signal).catch(this.#fail);
   }
@@ -188,16 +195,18 @@ export class NodeHost {
 
   /** @throws RequestError if the snapshot does not exist, or cannot be sent now. */
   handleSnapshotRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
-    return this.#unlessStopped(() => this.#snapshots.handle(request));
+    return this.#sendFile(this.#snapshots, request);
   }
 
   /** @throws RequestError unless a trusted node asks for entries that this one has. */
   handlePastRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
-    return this.#unlessStopped(() => this.#pastEndpoint.handle(request));
+    return this.#sendFile(this.#pastEndpoint, request);
   }
 
-  async #unlessStopped(answer: () => Promise<Answer | FileAnswer>): Promise<Answer | FileAnswer> {
-    return (this.#stopped ? undefined : await answer().catch(unlessLostPage)) ?? refusal(stopping());
+  async #sendFile(endpoint: FileEndpoint, request: ApiRequest): Promise<Answer | FileAnswer> {
+    if (endpoint === undefined)
+      throw new RequestError("not-found", "An embedded ledger has no other nodes to send files to.");
+    return (this.#stopped ? undefined : await endpoint.handle(request).catch(unlessLostPage)) ?? refusal(stopping());
   }
 
   /**

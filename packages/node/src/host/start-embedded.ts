@@ -28,7 +28,6 @@ import { NodeError } from "./shared/errors.js";
 import { type NodeKeys, readService } from "./shared/keyring.js";
 import { Problems } from "./shared/problems.js";
 import type { Beginning, Site } from "./start/beginning.js";
-import { found } from "./start/found.js";
 import { type NodeOptions, type RestoreService, settingsOf } from "./start/options.js";
 import { resume } from "./start/resume.js";
 
@@ -120,8 +119,11 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     const node = await LocalNode.start(setup, openPorts, async (site) => {
       if (held !== undefined && restoring === undefined) return accept(site, await resumeAlone(site, held), before);
       await dataDir.noteEmbedded(appClaim.name);
-      if (restoring === undefined) return found(site, { type: "new" }, memberPair ? async () => memberPair : null);
-      return accept(site, await (await import("./start/recover.js")).restore(site, restoring), before);
+      // A folder needs either of these only once in its life.
+      if (restoring !== undefined)
+        return accept(site, await (await import("./start/recover.js")).restore(site, restoring), before);
+      const { found } = await import("./start/found.js");
+      return found(site, { type: "new" }, memberPair ? async () => memberPair : null);
     });
     await node.ready.catch(async (cause: unknown) => {
       await node.stop();
