@@ -20,6 +20,7 @@ import { type LogEntry, LogState, logEntry } from "../state/log-state.js";
 import type { Machine } from "../state/machine.js";
 import { configurationIn, serviceInfo, singleIn, succession } from "../state/tables.js";
 import { HandOver } from "./hand-over.js";
+import { lagsIn } from "./lags.js";
 import { LogChanges } from "./log-changes.js";
 import type { LogListeners } from "./log-output.js";
 import { openReplica } from "./open-replica.js";
@@ -135,15 +136,7 @@ export class ReplicatedLog {
 
   /** On the primary: how many entries each other node has not confirmed. */
   get behind(): ReadonlyMap<NodeId, number> {
-    if (!this.#leads) return new Map();
-    const { peers, lastSeqno } = this.replica;
-    // A node that has confirmed nothing may hold all of the earlier views, unless it has said no.
-    return new Map(
-      peers.map(({ node, matchSeqno, sentSeqno }) => [
-        node,
-        Math.max(0, lastSeqno - (matchSeqno || Math.min(this.#inherited, sentSeqno))),
-      ]),
-    );
+    return this.#leads ? lagsIn(this.replica) : new Map();
   }
 
   /** The newest entry. A transaction that runs now can see everything up to it. */
@@ -290,18 +283,6 @@ export class ReplicatedLog {
   /** Whether this primary holds back unsigned entries until their signature (`PendingAppends`). */
   get #holdsEntriesBack(): boolean {
     return this.#leads && !this.#config.signing.fixed && this.#pending.awaitSignature;
-  }
-
-  /** The number of entries from before the current view. */
-  get #inherited(): number {
-    const { replica } = this;
-    let [low, high]: [number, number] = [0, replica.lastSeqno];
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if (replica.viewAt(seqno(middle)) < replica.view) low = middle;
-      else high = middle - 1;
-    }
-    return low;
   }
 
   get #avoidsLeading(): boolean {
