@@ -215,7 +215,11 @@ async function prepare(source: BackupSource, held: LedgerSource, place: BackupPl
   }
   const found = acceptedOfNode(result);
   if (before !== undefined) checkOwner(before, found.serviceCertificates, options.suite);
-  for (const there of names.tails) await checkSameHistory(there, files, parts);
+  for (const there of names.tails)
+    await checkSameHistory(there, files, parts).catch(async (error: unknown) => {
+      await checkPlace(place, backupContents(place).snapshots, after, options); // Damage looks the same.
+      throw error;
+    });
   // A run on another node may have copied what this node has lost.
   const placeLast = (currentTail(names) ?? names.chunks.at(-1))?.last ?? 0;
   if (placeLast < due) checkReaches(found.lastSigned?.seqno ?? 0, due, lastFile);
@@ -259,15 +263,7 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
   const isNew = new Set(newFiles.map(({ name }) => name));
   const isChecked = ({ name }: LedgerFile): boolean => after === undefined || isNew.has(`${SNAPSHOTS_FOLDER}${name}`);
   const snapshots = { files: async () => (await contents.snapshots.files()).filter(isChecked) };
-  const result = await verify(contents.ledger, snapshots, after, options);
-  // The verifier knows a tail by the name of an open chunk.
-  const tail = result.ok ? undefined : currentTail(readNames((await place.files()).map(({ name }) => name)));
-  const { lastSigned, checkpoint } = accepted(
-    !result.ok && tail && result.at.file === openChunkName(tail.first)
-      ? { ...result, at: { ...result.at, file: tail.name } }
-      : result,
-    "the backup is damaged. Remove the file that this names, and run the backup again",
-  );
+  const { lastSigned, checkpoint } = await checkPlace(place, snapshots, after, options);
   if (checkpoint !== undefined)
     await place.write(checkpointFile(checkpoint)).catch((error: unknown) => {
       // Another run has written the same file.
@@ -282,6 +278,24 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
   }
   await copyEarlier(earlier.at(-1));
   return { written, last: lastSigned, now: readNames((await place.files()).map(({ name }) => name)) };
+}
+
+/** @throws {LedgerError} that names the damaged file of the place. */
+async function checkPlace(
+  place: BackupPlace,
+  snapshots: LedgerSource,
+  after: Checkpoint | undefined,
+  options: BackupOptions,
+): Promise<ReturnType<typeof accepted>> {
+  const result = await verify(backupContents(place).ledger, snapshots, after, options);
+  // The verifier knows a tail by the name of an open chunk.
+  const tail = result.ok ? undefined : currentTail(readNames((await place.files()).map(({ name }) => name)));
+  return accepted(
+    !result.ok && tail && result.at.file === openChunkName(tail.first)
+      ? { ...result, at: { ...result.at, file: tail.name } }
+      : result,
+    "the backup is damaged. Remove the file that this names, and run the backup again",
+  );
 }
 
 function predict({ files, newFiles, earlier, last }: Run): Copied {
