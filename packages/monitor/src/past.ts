@@ -14,10 +14,11 @@ export class PastLines {
   }
 
   look(past: PastState, nodeId: string): readonly LogLine[] {
-    const own = past.nodes.find(({ id }) => id === nodeId)?.holds?.first;
+    const own = past.nodes.find(({ id }) => id === nodeId)?.holds ?? undefined;
     const first = firstHeld(past);
-    if (own === undefined || first === undefined) return [];
-    return [...this.#ofService(first), ...this.#ofNode(own, first)];
+    // A node with a gap may wait for a primary, and only a primary says what the others hold.
+    if (own === undefined || own.gap || first === undefined) return [];
+    return [...this.#ofService(first), ...this.#ofNode(own.first, first)];
   }
 
   #ofService(first: number): readonly LogLine[] {
