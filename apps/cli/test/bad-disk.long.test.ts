@@ -65,7 +65,7 @@ test("a flipped bit on one of two nodes that have some writes loses none of them
 });
 
 test.each([
-  ["value", /cannot read an entry of its ledger: entry \d+ is damaged/],
+  ["value", /cannot read an entry of its ledger: entry \d+ in ledger_\d+\S* is damaged/],
   // Only the next signature shows this damage, and only to the backup.
   ["flags", /cannot pass its entries to node \w+: that node keeps refusing/],
 ] as const)("a flipped bit in the %s of an entry on the primary stops no lagging backup", LONG, async (field, says) => {
@@ -86,6 +86,7 @@ test.each([
   expect(await received()).toBeLessThan(bytesMax);
   await settledNodes(a, b, lagging);
   expect(await heldBy(lagging, count)).toEqual(written);
+  if (field === "value") await expect.poll(async () => (await a.client.state()).role).toBe("backup");
   await a.stop("SIGKILL");
   expect((await a.end).stderr).toMatch(says);
 });

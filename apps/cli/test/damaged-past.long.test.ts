@@ -1,5 +1,5 @@
 /** What the commands say about a node with one wrong bit in an old chunk. */
-import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
@@ -75,9 +75,51 @@ test("ledger archive makes room all the same, but fails and names the chunk", as
   expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
 });
 
-test("status fails if no node has the oldest entries", async () => {
+test("status fails after a start has skipped a damaged snapshot", async () => {
+  const { options, flip } = await damagedNode();
+  await flip();
+  const folder = join(options.dataDir, "snapshots");
+  const [name] = (await readdir(folder)).sort((a, b) => b.localeCompare(a, "en", { numeric: true }));
+  await writeFile(join(folder, name), (await readFile(join(folder, name))).fill(0, 100, 200));
+  await rm(join(options.dataDir, "pages.cache"));
+  expect(await command("recover", "--dry-run", "--data-dir", options.dataDir)).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(`${name} is damaged.*move it elsewhere`),
+  });
+  const { status } = await resumed(options);
+  expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
+});
+
+test("status fails soon after a running node has lost an older chunk", async () => {
+  const { options, flip } = await damagedNode();
+  await flip();
+  // Without a checkpoint or a snapshot, a start leaves nothing for the scrub.
+  const folder = join(options.dataDir, "ledger");
+  for (const name of ["pages.cache", "snapshots"]) await rm(join(options.dataDir, name), { recursive: true });
+  const { node, status } = await resumed(options);
+  const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
+  onTestFinished(() => client.close());
+  for (let value = 0; node.state().snapshots.last < 80; value++) await client.put("key", value);
+  expect(await status()).toMatchObject({ code: 0 });
+  const [, second] = (await readdir(folder)).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  await rm(join(folder, second));
+  await vi.waitFor(
+    async () => expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("NOT WHOLE") }),
+    60_000,
+  );
+});
+
+test("status and ledger verify fail if the only node has lost its oldest entries", async () => {
   const { options, name } = await damagedNode();
   await rm(join(options.dataDir, "ledger", name));
+  const verify = async () =>
+    expect(await command("ledger", "verify", options.dataDir)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining("the node has lost the entries 1 to"),
+    });
+  await verify();
+  await (await resumed(options)).node.stop();
+  await verify();
   const { status } = await resumed(options);
   expect(await status()).toMatchObject({ code: 1, out: expect.stringMatching(/^service: .*oldest.*NOT WHOLE/s) });
 });

@@ -157,6 +157,60 @@ describe.each(rows)("%s", (verdict, ...cells) => {
   });
 });
 
+test.each([1, 3])("without both copies of its record, no command trusts a ledger (%i nodes)", async (nodes) => {
+  const dataDir = (await newDirectory())("node");
+  await cp(original(nodes), dataDir, { recursive: true });
+  const last = (await readdir(join(dataDir, "ledger"))).find((name) => /^ledger_\d+$/.test(name));
+  // The rest looks whole.
+  for (const name of ["state.json", "state.copy.json", `ledger/${last}`]) await rm(join(dataDir, name));
+  for (const column of ["start, with others", "backup", "restore", "recover"])
+    expect([column, await COMMANDS[column](dataDir, nodes)]).toEqual([column, "fails"]);
+  const keys = ["--secrets", join(root, `${nodes}.json`), "--service-cert", join(dataDir, "service.pem")];
+  const restore = ["restore", dataDir, "--data-dir", `${dataDir}-new`, "--embedded", ...keys];
+  const [, to] = /state\.json is missing.* restore up to (\d+\.\d+)/.exec((await command(restore)).err);
+  await ok(...restore, "--to", to);
+});
+
+test("a node that has lost all but its keys does not start as a new one", async () => {
+  const dataDir = (await newDirectory())("node");
+  await cp(join(root, "3", "node1"), dataDir, { recursive: true });
+  for (const name of ["state.json", "state.copy.json", "ledger", "snapshots", "pages.cache"])
+    await rm(join(dataDir, name), { recursive: true, force: true });
+  await expect(startNode({ dataDir, service: { type: "resume" } })).rejects.toThrow("state.json is missing");
+});
+
+test.each([1, 3])("a node killed before its first copies reports no damage (%i nodes)", async (nodes) => {
+  const dataDir = (await newDirectory())("node");
+  await cp(original(nodes), dataDir, { recursive: true });
+  const state = await new DataDir(dataDir).readHardState();
+  const copies = ["state.copy.json", "node.copy.json", "node.copy.private.json"];
+  for (const name of ["state.json", ...copies]) await rm(join(dataDir, name));
+  await new DataDir(dataDir).writeHardState(state);
+  const start = async () => {
+    for (const name of copies) await rm(join(dataDir, name), { force: true });
+    const told = [];
+    const observer = (event) => event.type === "problem" && event.why && told.push(event.what);
+    await (await startNode({ dataDir, service: { type: "resume" }, observer })).stop();
+    return told.filter((what) => what.startsWith("trust"));
+  };
+  expect(await start()).toEqual([]);
+  expect(await start()).toEqual(expect.arrayContaining(copies.map((name) => `trust its file ${name}`)));
+});
+
+test("a backup tells its own damaged tail from another history", async () => {
+  const at = await newDirectory();
+  await cp(original(1), at("node"), { recursive: true });
+  const backup = ["backup", at("backup"), "--data-dir", at("node")];
+  await ok(...backup);
+  const tail = (await readdir(at("backup/ledger"))).find((name) => name.startsWith("tail_"));
+  const bytes = await readFile(at(`backup/ledger/${tail}`));
+  await writeFile(at(`backup/ledger/${tail}`), bytes.with(20, bytes[20] ^ 1));
+  const { code, err } = await command(backup);
+  expect({ code, err }).toEqual({ code: 1, err: expect.stringMatching(`the backup is damaged.*${tail}`) });
+  await rm(at(`backup/ledger/${tail}`));
+  await ok(...backup);
+});
+
 test("the restore that the message of a hole names succeeds", async () => {
   const at = await newDirectory();
   await cp(original(1), at("node"), { recursive: true });

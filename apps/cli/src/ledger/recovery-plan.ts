@@ -6,7 +6,7 @@ import { LedgerError, type LedgerSource, verifyLedger } from "@sealane/ledger";
 import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
 import { describeHole, holding, mayLackEntries, scanFiles } from "@sealane/ledger/internal";
-import { NODE_FILES } from "@sealane/ledger/names/internal";
+import { isOfKind, NODE_FILES } from "@sealane/ledger/names/internal";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { storedState } from "@sealane/node/files/internal";
 import { knownCommit, nodeFiles } from "@sealane/operate/internal";
@@ -88,6 +88,11 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean, app
   };
   if (!result.ok) {
     const { file, seqno } = result.at;
+    if (isOfKind(file, "snapshot")) {
+      const advice =
+        "Put a good copy in its place, or move it elsewhere. A recovery then uses an older one, or the ledger";
+      throw new CliError(`${file} is damaged: ${result.message}. ${advice}`);
+    }
     throw refusal(`the ledger is damaged: ${file}: ${result.message}`, `a --to before entry ${seqno}`);
   }
   const last = result.lastSigned?.seqno ?? 0;

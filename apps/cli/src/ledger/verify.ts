@@ -11,6 +11,9 @@ import { warnOfLedgerTime } from "../ledger-time.js";
 import { findingText, readKeptFile } from "./contains.js";
 import { readLedgerSecrets } from "./secrets.js";
 
+const ARCHIVE_ADVICE = "Put their files back, or mend the paths in archives.json";
+const LOST_ADVICE = "Copy their files back from a backup, or from where you have moved them";
+
 export interface VerifyOptions {
   readonly secrets?: string;
   readonly serviceCert?: string;
@@ -44,8 +47,11 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
   });
   const failures = findings.filter((finding) => finding.result !== "contained").map(({ message }) => message);
   if (missing !== undefined) {
-    const what = `the entries ${missing.from} to ${result.firstSeqno - 1} are in none of the node's archives (${missing.folders.join(", ")})`;
-    const advice = "Put their files back, or mend the paths in archives.json";
+    const entries = `the entries ${missing.from} to ${result.firstSeqno - 1}`;
+    const [what, advice] =
+      missing.folders.length === 0
+        ? [`the node has lost ${entries}, and it has no archive and no other node`, LOST_ADVICE]
+        : [`${entries} are in none of the node's archives (${missing.folders.join(", ")})`, ARCHIVE_ADVICE];
     failures.push(`${what}, so nothing before entry ${result.firstSeqno} was checked. ${advice}`);
   }
   if (lostEnd !== undefined) {

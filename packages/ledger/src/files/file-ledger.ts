@@ -124,6 +124,11 @@ export class FileLedger implements LedgerStorage {
     this.#firstSeqno = first;
   }
 
+  /** @internal The name of the file with this entry. */
+  chunkName(at: number): string | undefined {
+    return this.#chunkOf(at)?.name;
+  }
+
   /** The name of the file with this entry, if that file is committed. */
   committedChunkName(at: number): string | undefined {
     const chunk = this.#chunkOf(at);

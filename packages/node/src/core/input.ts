@@ -70,6 +70,8 @@ export type Input =
       readonly entries: readonly Uint8Array[];
       /** The first entry that the files hold. */
       readonly firstHeld?: Seqno;
+      /** @internal The node's own file with the first of the entries. */
+      readonly file?: string | undefined;
       /** Why an archive or a node could not be read. A source that lacks the entry has none. */
       readonly problem?: string | undefined;
     }

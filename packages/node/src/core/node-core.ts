@@ -291,8 +291,8 @@ function groundwork({ machine, log, entryReads, peers, forwarder }: NodeParts, s
         if (isOfState) log.saveState();
       },
       "snapshot-stored": ({ seqno: at, failure }) => log.snapshots.handleStored(at, failure),
-      entries: ({ id, entries, firstHeld, problem }, nowMs) =>
-        entryReads.handleEntries(id, entries, nowMs, firstHeld, problem),
+      entries: ({ id, entries, firstHeld, problem, file }, nowMs) =>
+        entryReads.handleEntries(id, entries, nowMs, firstHeld, problem, file),
       load: (wanted, nowMs) => sender.load(wanted, nowMs),
       send({ to, message }, nowMs) {
         // This message begins a new view, so the answers of this view go first.

@@ -117,7 +117,7 @@ export async function backUpNodeIn(environment: Environment, options: BackUpNode
   );
   const reached = done.last?.seqno;
   const leftOut = lacking(unnoted, reached);
-  const lacksState = (await dataDir.findHardState()) === undefined;
+  const lacksState = (await dataDir.findHardState().catch(() => undefined)) === undefined;
   if (lacksState && reached === undefined && leftOut !== undefined) {
     const why = "the node has entries, but no state.json that says which are committed";
     throw new LedgerError("gap", `nothing was backed up: ${why}. Put the file back, or back up another node`);
@@ -163,7 +163,8 @@ async function problemsOf(
     const what = `this run left out ${entries(leftOut)}, whose commit the node has not noted`;
     problems.push(`${what}. Confirmed writes may be among them. Back up again when the node runs and has a quorum`);
   }
-  if (loss !== undefined && lostByNode === undefined) problems.push(`${loss.what}. ${ADVICE[loss.type]}`);
+  if (loss !== undefined && lostByNode === undefined && !lacksState)
+    problems.push(`${loss.what}. ${ADVICE[loss.type]}`);
   if (lacksState) {
     const what = "the node has no state.json, so this run cannot tell whether its ledger has lost entries";
     problems.push(`${what}. Put the file back, or back up another node`);

@@ -22,9 +22,15 @@ export async function lossIn(dataDir: DataDir): Promise<NodeLoss | undefined> {
 async function look(dataDir: DataDir): Promise<NodeLoss | undefined> {
   const { disk, clock } = dataDir.environment;
   // A node notes an entry as durable after it has written it. So the record is read first.
-  const state = await dataDir.readHardState().catch(() => undefined);
+  const state = await dataDir.findHardState().then(
+    (found) => found ?? dataDir.readHardState(),
+    () => undefined,
+  );
   if (state === undefined)
-    return { type: "hole", what: "the node's state.json cannot be read, and only that file shows a loss of entries" };
+    return {
+      type: "hole",
+      what: "the node's state.json is missing or damaged, and only that file shows a loss of entries",
+    };
   if (state.gap !== undefined)
     return { type: "gap", what: "the node's disk has lost entries, and no other node has sent them again yet" };
   const snapshot = newestSnapshot((await dataDir.names("snapshots")).map((name) => ({ name })));

@@ -65,7 +65,10 @@ export type CheckedLedger =
        * Only the secrets show the stamps.
        */
       readonly timeAheadMs?: number;
-      /** The entries from `from` to before `firstSeqno` are in none of the node's archives. */
+      /**
+       * The entries from `from` to before `firstSeqno` are in none of the node's archives. Without
+       * `folders`, the only node of a service has had them, and names no archive.
+       */
       readonly missing?: { readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] };
       /** The node or backup has noted that it had these entries, but its ledger lacks them. */
       readonly lostEnd?: { readonly first: number; readonly last: number };
@@ -93,7 +96,7 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
     const mayRepeat =
       attempt < ATTEMPTS_MAX && committed > 0 && existsSync(join(directory ?? "", "..", NODE_FILES.occupant));
     try {
-      const result = await checkOnce(files, noted, options);
+      const result = await checkOnce(files, { first: firstOfOnlyNode(state), last: noted }, options);
       const firstBad = "at" in result ? result.at.seqno : (result.lostEnd?.first ?? 0);
       if (!mayRepeat || firstBad <= committed) return result;
     } catch (error) {
@@ -102,7 +105,17 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   }
 }
 
-async function checkOnce(files: LedgerFiles, noted: number, options: CheckLedgerOptions): Promise<CheckedLedger> {
+/** Only a node with peers can fetch its first entries again. */
+function firstOfOnlyNode(state: Awaited<ReturnType<typeof storedState>>): number | undefined {
+  return state?.hasPeers === false ? state.first : undefined;
+}
+
+/** @param noted - The entries that the node or backup has noted that it had. */
+async function checkOnce(
+  files: LedgerFiles,
+  noted: { readonly first: number | undefined; readonly last: number },
+  options: CheckLedgerOptions,
+): Promise<CheckedLedger> {
   const { serviceCertificate, secrets, receipts = [], signal } = options;
   const { ledger, snapshots, directories } = files;
   const source = stoppable(ledger, signal);
@@ -128,9 +141,12 @@ async function checkOnce(files: LedgerFiles, noted: number, options: CheckLedger
   const quotes = checks.watcher.findings;
   const { findings = [] } = result;
   const { ledger: directory } = directories;
-  const missing = directory === undefined ? undefined : await missingFromArchives(directory, result.firstSeqno);
+  const { first: from = result.firstSeqno } = noted;
+  const missing =
+    (directory === undefined ? undefined : await missingFromArchives(directory, result.firstSeqno)) ??
+    (from < result.firstSeqno ? { from, isGap: false, folders: [] } : undefined);
   const first = (result.lastSigned?.seqno ?? result.firstSeqno - 1) + result.unsigned + 1;
-  const lostEnd = noted >= first ? { first, last: noted } : undefined;
+  const lostEnd = noted.last >= first ? { first, last: noted.last } : undefined;
   const ok = missing === undefined && lostEnd === undefined && findings.every(({ type }) => type === "contained");
   return {
     ...result,

@@ -103,8 +103,15 @@ export class EntryReads {
     else this.#ask({ range, checked: "all", done, source, left });
   }
 
-  /** @param problem - Why the host could not read a source that should have the entry. */
-  handleEntries(id: number, entries: readonly Uint8Array[], nowMs: number, firstHeld?: Seqno, problem?: string): void {
+  /** The input `entries` explains the arguments. */
+  handleEntries(
+    id: number,
+    entries: readonly Uint8Array[],
+    nowMs: number,
+    firstHeld?: Seqno,
+    problem?: string,
+    file?: string,
+  ): void {
     const reading = this.#open.get(id);
     this.#open.delete(id);
     if (reading === undefined) return;
@@ -125,7 +132,8 @@ export class EntryReads {
       return;
     }
     if (source === undefined && entries.length > 0) others.holdings.isDamaged = true;
-    const failure = entries.length > 0 ? `entry ${range.from} is damaged, or belongs to another ledger` : problem;
+    const entry = `entry ${range.from}${file === undefined ? "" : ` in ${file}`}`;
+    const failure = entries.length > 0 ? `${entry} is damaged, or belongs to another ledger` : problem;
     if (failure !== undefined) this.#handleFailure(source, failure, nowMs);
     const damage = reading.damage ?? (failure === undefined ? undefined : damageOf(source, range.from));
     const [next, ...left] = reading.left ?? this.#sourcesOf(range.from, others.holdings, nowMs);

@@ -31,6 +31,8 @@ export interface HardState {
   readonly durable?: TxId | undefined;
   /** @internal Whether the service had another voter then. A lost ledger can no longer tell. */
   readonly hasPeers?: boolean | undefined;
+  /** @internal The earliest entry that the ledger of this node has ever had. */
+  readonly first?: Seqno | undefined;
 }
 
 export type ReplayKeys = Omit<LogKeys, "ledgerSecrets"> & { readonly ledgerSecrets: readonly KeptSecret[] };

@@ -224,13 +224,14 @@ export class DataDir {
    * @throws FaultError `release-too-old` when a later release has written it in formats of its own.
    */
   async readHardState(): Promise<HardState> {
-    return (await this.#state.find()) ?? NOTHING_YET;
+    return (await this.#state.findIfThere()) ?? NOTHING_YET;
   }
 
   /**
    * The state with which this node continues, if it has stored one. An attested node is new at each
    * start, and takes none from a file. Its host could name a commit that never happened, or the
    * highest view, after which the service could elect no primary.
+   * @throws NodeError `data-dir-damaged`, also if the node has lost the file and its copy.
    */
   async findHardState(): Promise<HardState | undefined> {
     return this.attestation === undefined ? this.#state.find() : this.#written;
@@ -250,8 +251,8 @@ export class DataDir {
    */
   async repair(found: HardState | undefined): Promise<void> {
     if (!this.#state.hasCopies(found)) return;
-    await this.#state.kept.repair(true);
-    await this.#repairCopies(true);
+    await this.#state.kept.repair(this.#state.hadAllCopies);
+    await this.#repairCopies(this.#state.hadAllCopies);
     this.#written = found;
   }
 
@@ -275,7 +276,7 @@ export class DataDir {
 
   /** Makes room for a node that cannot use what an earlier one has stored here. */
   async setLedgerAside(): Promise<void> {
-    await this.#state.kept.setAside();
+    await this.#state.setAside();
     this.#written = undefined;
     await this.#setAllAside("ledger");
     await this.#setAllAside("snapshots");
@@ -294,7 +295,7 @@ export class DataDir {
     // Without its private file the directory holds no node, so that file goes first.
     for (const name of PRIVATE_FILES) await this.setAside(name);
     await this.nodeFile.setAside();
-    await this.#state.kept.setAside();
+    await this.#state.setAside();
     this.#written = undefined;
     if ((await this.#files.readText(NODE_FILES.service)) !== serviceCertificate)
       await this.setAside(NODE_FILES.service);

@@ -8,15 +8,18 @@
  */
 import { basename, join, relative } from "node:path";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
-import { parseSnapshotName } from "@sealane/ledger/snapshot";
+import { chunkNamed, parseSnapshotName } from "@sealane/ledger/names/internal";
+import { seqno } from "@sealane/wire";
 import type { FileStatus } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 import { type KeyFiles, PRIVATE_FILE, PRIVATE_FILES } from "./key-files.js";
 
+type OwnLedger = Pick<FileLedger, "filesAfter" | "firstSeqno" | "probe">;
+
 export class OwnFiles {
   readonly #dataDir: DataDir;
-  readonly #ledger: Pick<FileLedger, "filesAfter" | "firstSeqno">;
+  readonly #ledger: OwnLedger;
   readonly #paths: { readonly ledgerPath: string; readonly keyPaths: readonly string[] };
   /** When the folder of chunks and the files with the keys were last found right. */
   #chunksMark: string | undefined;
@@ -28,7 +31,7 @@ export class OwnFiles {
   #firstSeqno: number | undefined;
   #error: NodeError | undefined;
 
-  constructor(dataDir: DataDir, ledger: Pick<FileLedger, "filesAfter" | "firstSeqno">) {
+  constructor(dataDir: DataDir, ledger: OwnLedger) {
     this.#dataDir = dataDir;
     this.#ledger = ledger;
     this.#paths = { ledgerPath: dataDir.ledgerPath, keyPaths: PRIVATE_FILES.map((name) => join(dataDir.path, name)) };
@@ -120,9 +123,20 @@ export class OwnFiles {
     const missing =
       this.#forgottenAfter(after) ??
       this.#ledger.filesAfter(after).find(({ path }) => !names.has(basename(path)))?.path;
-    if (missing === undefined) return this.#noteFirst();
+    if (missing === undefined) return this.#forgetRemoved(names);
     if ((await this.#newestSnapshot()) > after) return this.#requireChunks();
     this.#fail(missing, "removed");
+  }
+
+  /**
+   * A read of a removed chunk makes the ledger begin after it. From then on the node says that it
+   * lacks those entries, and fetches them if it has peers.
+   */
+  async #forgetRemoved(names: ReadonlySet<string>): Promise<void> {
+    const removed = this.#ledger.filesAfter(0).findLast(({ path }) => !names.has(basename(path)));
+    const chunk = removed && chunkNamed(basename(removed.path));
+    if (chunk?.committed) await this.#ledger.probe(seqno(chunk.first), seqno(chunk.first), 1).catch(() => {}); // It fails.
+    this.#noteFirst();
   }
 
   /**

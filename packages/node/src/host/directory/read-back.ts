@@ -5,14 +5,14 @@
 
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
-import { decodeEntry, LedgerError, type LedgerFile } from "@sealane/ledger";
-import { type FoundLedger, ledgerDirectory, SnapshotDirectory, snapshotDirectory } from "@sealane/ledger/files";
+import { LedgerError, type LedgerFile } from "@sealane/ledger";
+import { type FoundLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { scanLedger } from "@sealane/ledger/files/internal";
 import { mayLackEntries } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorMessage, hex, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
-import { FaultError, unlessThrown } from "../../base/errors.js";
+import { FaultError } from "../../base/errors.js";
 import { decodeCarried } from "../../core/state/carried.js";
 import { lossText } from "../../core/state/loss.js";
 import { type HardState, Replay, type ReplayKeys } from "../../core/state/replay.js";
@@ -25,6 +25,7 @@ import { RELEASE } from "../shared/release.js";
 import { finishSettingAside } from "./aside-chunks.js";
 import { CheckpointKeeper } from "./checkpoint-keeper.js";
 import type { DataDir } from "./data-dir.js";
+import { lacksDescriptors } from "./pace.js";
 import type { NodePages } from "./page-storage.js";
 import { PieceDigests } from "./piece-digests.js";
 import { diskWith } from "./room.js";
@@ -136,6 +137,8 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       used = restart.handleSnapshot(name, content) ? candidate : undefined;
       if (used !== undefined) break;
       skip(name, content instanceof LedgerError ? content.message : "its state does not fit this node");
+      // The scrub checks only the snapshot in use. An attested node trusts no file anyway.
+      dataDir.damage.isKnown ||= content instanceof LedgerError && !lacksDescriptors(content) && !dataDir.attestation;
     }
     const replay = restart.begin();
     const start = replay.state.ledger.lastSeqno;
@@ -214,27 +217,9 @@ export async function checkStartsFrom(
   new Replay(replayKeysOf(owner), NOTHING_YET, content);
 }
 
-/**
- * An entry that does not decrypt counts as damaged. But a signature that covers it proves that it
- * is whole, and that the node has the wrong secrets.
- */
+/** It loads the verifier only now, because an intact ledger starts without that. */
 async function requireOwnSecrets(dataDir: DataDir, suite: CryptoSuite, found: FoundLedger, closed: Uint8Array) {
-  const { ledgerPath, snapshotsPath, disk, keyFiles } = dataDir;
-  const entry = unlessThrown(LedgerError, () => decodeEntry(suite, undefined, closed));
-  if (entry === undefined) return;
-  const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath, disk) } : {};
-  const { verifyLedger } = await import("./verifiers.js");
-  const result = await verifyLedger(ledgerDirectory(ledgerPath, disk), { suite, ...base });
-  if (!result.ok || (result.lastSigned?.seqno ?? 0) <= entry.seqno) return;
-  if (keyFiles === undefined)
-    throw new NodeError("fault", "The secrets of the service do not open the ledger of this node. It is another one.");
-  const what = "The secrets in node.private.json do not open the ledger of this node";
-  const [, copy] = keyFiles.kept.names;
-  const how = keyFiles.kept.isChecked
-    ? `The file and ${copy} are`
-    : `The file has no valid ${copy}, and is damaged, is`;
-  const why = `${how} older than the ledger, or from another service`;
-  throw new NodeError("fault", `${what}. ${why}. Put the right files back, or let a new node join in its place.`);
+  await (await import("./own-secrets.js")).checkOwnSecrets(dataDir, suite, found, closed);
 }
 
 function unreadBefore({ seqno: at, owner }: Checkpoint, { candidates }: Restart<SnapshotName>): Unread {

@@ -3,7 +3,7 @@
  * §4). Only this file knows its form.
  */
 
-import { NODE_FILES } from "@sealane/ledger/names/internal";
+import { copyOf, NODE_FILES } from "@sealane/ledger/names/internal";
 import { shape } from "@sealane/wire/internal";
 import { FORMATS_FIELDS, Formats } from "../../base/tables.js";
 import { assertKnown, FORMATS_WITH_RECORD } from "../../core/state/formats.js";
@@ -14,6 +14,9 @@ import { KeptFile, type KeptKind } from "./kept-file.js";
 import type { SmallFiles } from "./small-files.js";
 
 export const LEASE_FILE = NODE_FILES.lease;
+
+/** A node makes these only after it has written its record. */
+const LATER_COPIES = [NODE_FILES.node, NODE_FILES.keys].map(copyOf);
 
 const Id = shape.object({ view: shape.view, seqno: shape.seqno });
 const Milliseconds: shape.Shape<number> = (value) => {
@@ -32,6 +35,7 @@ const Content = shape.object({
   promisedMs: shape.optional(Milliseconds),
   durable: shape.optional(Id),
   hasPeers: shape.optional(shape.boolean),
+  first: shape.optional(shape.seqno),
   gap: shape.optional(shape.object({ view: shape.view, had: Id })),
   /** It grows with each write. */
   sequence: shape.optional(shape.integer()),
@@ -81,11 +85,24 @@ export class StateFile {
     return !this.#isAttested && (state?.needs?.formats ?? 0) >= FORMATS_WITH_RECORD;
   }
 
+  /** Whether all copies have been there. A crash may come between the first record and them. */
+  get hadAllCopies(): boolean {
+    return this.#sequence > 1;
+  }
+
   /**
-   * @returns undefined if the file and its copy are missing.
+   * @returns undefined unless the directory shows that it has had a record.
    * @throws NodeError `data-dir-damaged`, FaultError `release-too-old`.
    */
   async find(): Promise<HardState | undefined> {
+    const state = await this.findIfThere();
+    if (state !== undefined || this.#isAttested) return state;
+    for (const name of LATER_COPIES) if (await this.#files.has(name)) throw await this.kept.damaged();
+    return undefined;
+  }
+
+  /** Like `find`, but returns undefined whenever the file and its copy are missing. */
+  async findIfThere(): Promise<HardState | undefined> {
     const content = await this.kept.find();
     if (content === undefined) return undefined;
     const { version, sequence = 0, votedFor, ...state } = content;
@@ -97,15 +114,21 @@ export class StateFile {
   }
 
   async write(state: HardState): Promise<void> {
-    const { needs, view, votedFor = null, commitSeqno, promisedMs = this.#promisedMs, durable, hasPeers, gap } = state;
+    const { needs, view, votedFor = null, commitSeqno, promisedMs = this.#promisedMs } = state;
     const common = { ...(needs && { needs }), view, votedFor, commitSeqno };
     if (this.hasCopies(state)) {
-      const more = { promisedMs, durable, hasPeers, gap, sequence: ++this.#sequence };
+      const { durable, hasPeers, first, gap } = state;
+      const more = { promisedMs, durable, hasPeers, first, gap, sequence: ++this.#sequence };
       await this.kept.write(Content(JSON.parse(JSON.stringify({ version: 3, ...common, ...more }))), true);
     } else {
       await this.kept.write({ version: needs === undefined ? 1 : 2, ...common });
       if (promisedMs !== this.#promisedMs) await this.#files.writeJson(LEASE_FILE, { version: 1, promisedMs });
     }
     this.#promisedMs = promisedMs;
+  }
+
+  async setAside(): Promise<void> {
+    await this.kept.setAside();
+    this.#sequence = 0;
   }
 }

@@ -4,7 +4,7 @@
  */
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
-import { errorMessage, type TxId } from "@sealane/wire";
+import { seqno as asSeqno, errorMessage, type TxId } from "@sealane/wire";
 import type { BindOutput, StorageOutput as LogStorageOutput } from "../../core/log/log-output.js";
 import type { Replay } from "../../core/state/replay.js";
 import { NOTHING_YET } from "../../core/state/restart.js";
@@ -259,7 +259,8 @@ export function storageOf(
     // An older copy must not get a commit that it lacks. After a failed write, sizes prove nothing.
     if (!hasFailed || own.areLost) await dataDir.room.use(() => own.check());
     hintWrittenMs = clock.nowMs();
-    hardState = { ...hardState, commitSeqno, durable, hasPeers: handlers.hasPeers() };
+    const first = asSeqno(Math.min(hardState.first ?? ledger.firstSeqno, ledger.firstSeqno));
+    hardState = { ...hardState, commitSeqno, durable, first, hasPeers: handlers.hasPeers() };
     await dataDir.writeHardState(hardState);
     hintedSeqno = hardState.commitSeqno;
   }

@@ -8,7 +8,7 @@ import { SmallFiles } from "./small-files.js";
 import { StateFile } from "./state-file.js";
 
 /**
- * @returns what `state.json` or its copy says. Undefined if both are missing.
+ * @returns what `state.json` or its copy says. Undefined if the directory has had neither.
  * @throws NodeError `data-dir-damaged`, FaultError `release-too-old`.
  */
 export function storedState(path: string, disk: LocalDisk = nodeDisk): Promise<HardState | undefined> {

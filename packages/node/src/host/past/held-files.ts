@@ -141,7 +141,7 @@ export class HeldFiles {
     const bad = entries.findIndex((bytes, index) => !this.#isCommitted(bytes, from + index));
     if (bad !== 0) return bad < 0 ? entries : entries.slice(0, bad);
     this.#dataDir.damage.isKnown ||= from >= this.#ledger.firstSeqno;
-    const file = this.#ledger.committedChunkName(from) ?? "the newest chunks";
+    const file = this.#ledger.chunkName(from) ?? "an archive";
     throw new LedgerError("corrupt", `entry ${from} in ${file} is damaged`);
   }
 

@@ -38,6 +38,8 @@ export class PastHost {
   readonly #stopLooking: () => void;
   readonly #behind: BehindNote;
   #told = "";
+  /** Only this input makes a primary hand over, also if its core has found the damage itself. */
+  #hasToldDamage = false;
   #looking: Promise<void> | undefined;
   /** Ends when no fetch writes to the directory. */
   #fetching: Promise<unknown> = Promise.resolve();
@@ -94,7 +96,13 @@ export class PastHost {
       if (entries === undefined) await this.#syncDamage();
       // The core must know the archive before it chooses the next source.
       if (entries?.length === 0) await this.files.follow().then(() => this.#tellArchives());
-      this.#host.handle({ type: "entries", id, entries: entries ?? [], firstHeld: this.#ledger.firstSeqno });
+      this.#host.handle({
+        type: "entries",
+        id,
+        entries: entries ?? [],
+        firstHeld: this.#ledger.firstSeqno,
+        file: this.#ledger.chunkName(from),
+      });
       return;
     }
     const reading =
@@ -175,11 +183,11 @@ export class PastHost {
   /** The core and the ledger find damage in a read, and `ledger archive` when it moves a chunk. */
   async #syncDamage(): Promise<void> {
     const { dataDir } = this.#site;
-    const coreKnows = unlessThrown(LostPageError, () => this.#host.core.vitals.hasScrubFailed) === true;
-    dataDir.damage.isKnown ||= coreKnows;
+    dataDir.damage.isKnown ||= unlessThrown(LostPageError, () => this.#host.core.vitals.hasScrubFailed) === true;
     await dataDir.damage.sync();
-    if (dataDir.damage.isKnown && !coreKnows && !this.#isStopped)
-      this.#host.handle({ type: "files-damaged", isOfState: false });
+    if (!dataDir.damage.isKnown || this.#hasToldDamage || this.#isStopped) return;
+    this.#hasToldDamage = true;
+    this.#host.handle({ type: "files-damaged", isOfState: false });
   }
 
   async #isWanted(last: number, folder: string): Promise<boolean> {
