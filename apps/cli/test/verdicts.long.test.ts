@@ -163,8 +163,8 @@ test.each([1, 3])("without both copies of its record, no command trusts a ledger
   const last = (await readdir(join(dataDir, "ledger"))).find((name) => /^ledger_\d+$/.test(name));
   // The rest looks whole.
   for (const name of ["state.json", "state.copy.json", `ledger/${last}`]) await rm(join(dataDir, name));
-  for (const column of ["start, with others", "backup", "restore", "recover"])
-    expect([column, await COMMANDS[column](dataDir, nodes)]).toEqual([column, "fails"]);
+  for (const column of columns) expect([column, await COMMANDS[column](dataDir, nodes)]).toEqual([column, "fails"]);
+  await ok("ledger", "verify", join(dataDir, "ledger"));
   const keys = ["--secrets", join(root, `${nodes}.json`), "--service-cert", join(dataDir, "service.pem")];
   const restore = ["restore", dataDir, "--data-dir", `${dataDir}-new`, "--embedded", ...keys];
   const [, to] = /state\.json is missing.* restore up to (\d+\.\d+)/.exec((await command(restore)).err);

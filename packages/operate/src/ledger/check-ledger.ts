@@ -16,10 +16,10 @@ import {
 } from "@sealane/ledger";
 import { missingFromArchives } from "@sealane/ledger/files";
 import { lastCheckpoint } from "@sealane/ledger/internal";
-import { NODE_FILES, PREFIX } from "@sealane/ledger/names/internal";
+import { copyOf, NODE_FILES, PREFIX } from "@sealane/ledger/names/internal";
 import { storedState } from "@sealane/node/files/internal";
 import { errorCode } from "@sealane/wire";
-import { requireOptions } from "../errors.js";
+import { OperateError, requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { type LedgerFiles, openLedgerFiles, wholeOf } from "../store/ledger-files.js";
 import { openOwnStore } from "../store/open-store.js";
@@ -90,7 +90,7 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   );
   for (let attempt = 1; ; attempt++) {
     // A node that runs notes a commit after it has written the entries. So this comes first.
-    const state = await stateBeside(directory);
+    const state = await stateBeside(directory, options.ledger);
     const committed = Math.max(state?.commitSeqno ?? 0, checkpointed);
     const noted = Math.max(committed, state?.durable?.seqno ?? 0, state?.gap?.had.seqno ?? 0);
     const mayRepeat =
@@ -160,8 +160,16 @@ async function checkOnce(
   };
 }
 
-/** @returns undefined unless the ledger is that of a node, and its `state.json` can be read. */
-async function stateBeside(ledger: string | undefined): ReturnType<typeof storedState> {
+/**
+ * @param named - What the caller has asked to check. A ledger alone is valid without a record.
+ * @returns undefined unless the ledger is that of a node, and its `state.json` can be read.
+ * @throws {OperateError} `bad-state` for the directory of a node that has lost both copies of it.
+ */
+async function stateBeside(ledger: string | undefined, named: string): ReturnType<typeof storedState> {
   if (ledger === undefined || basename(resolve(ledger)) !== NODE_FILES.ledger) return undefined;
-  return storedState(join(ledger, "..")).catch(() => undefined); // A ledger is valid without that file.
+  return storedState(join(ledger, "..")).catch((cause: unknown) => {
+    if (errorCode(cause) !== "data-dir-damaged" || !existsSync(join(named, copyOf(NODE_FILES.node)))) return undefined;
+    const what = `"${join(named, NODE_FILES.state)}" and its copy cannot be read, and only they show a loss of entries`;
+    throw new OperateError("bad-state", `${what}. To check the entries that are there, name "${ledger}"`, { cause });
+  });
 }
