@@ -11,12 +11,13 @@ import { endName, LEDGER_FOLDER, openChunkName, SNAPSHOTS_FOLDER, tailName } fro
 import { committedSnapshots } from "../snapshot/snapshot-file.js";
 import type { Checkpoint, VerifyResult } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
-import { checkOwner, checkpointFile, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
+import { checkOwner, checkpointFile, damagedCheckpoint, firstCheckpoint, newestCheckpoint } from "./checkpoint-file.js";
 import { accepted, committedPart } from "./committed-part.js";
 import { copyEarlierChunks } from "./earlier-chunks.js";
 import { type BackupPlace, backupContents, currentTail, type PlaceNames, readNames, renamed } from "./place.js";
 import { holesIn, planBackup, planEarlier, planRemoval } from "./plan.js";
 import { checkIsBackup, checkReaches, checkSameHistory, checkSharesNothing, differingChunks } from "./refusals.js";
+import { isCopy } from "./same-entries.js";
 
 /** A run begins again if another run to the same place has removed a file that it was using. */
 const ATTEMPTS = 5;
@@ -211,6 +212,7 @@ async function prepare(source: BackupSource, held: LedgerSource, place: BackupPl
   if (!result.ok && after !== undefined) {
     // Without the backup's checkpoint, only damage can fail the check.
     acceptedOfNode(await verify(filesOf(parts), filesOf(snapshots), undefined, options));
+    await checkCheckpoint(place, after, options);
     accepted(result, "this place has the backup of another ledger, or of another history. Choose a new place");
   }
   const found = acceptedOfNode(result);
@@ -278,6 +280,15 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
   }
   await copyEarlier(earlier.at(-1));
   return { written, last: lastSigned, now: readNames((await place.files()).map(({ name }) => name)) };
+}
+
+/** @throws {LedgerError} `corrupt` if the entries of the place give another checkpoint. */
+async function checkCheckpoint(place: BackupPlace, stored: Checkpoint, options: BackupOptions): Promise<void> {
+  const { ledger, snapshots } = backupContents(place);
+  const result = await verify(ledger, snapshots, undefined, options);
+  const found = result.ok ? result.checkpoint : undefined;
+  if (found?.seqno === stored.seqno && !(await isCopy(checkpointFile(found), checkpointFile(stored))))
+    throw damagedCheckpoint(stored.seqno);
 }
 
 /** @throws {LedgerError} that names the damaged file of the place. */

@@ -46,10 +46,12 @@ export async function newestCheckpoint(files: readonly LedgerFile[]): Promise<Ch
   const isShort = file !== undefined && file.size <= CHECKPOINT_BYTES_MAX;
   const checkpoint = isShort ? jsonIn(await file.read(0, file.size)) : undefined;
   if (isCheckpoint(checkpoint) && checkpoint.seqno === newest) return checkpoint;
-  throw new LedgerError(
-    "corrupt",
-    `${checkpointName(newest)} in the backup is damaged. Remove it. The next run then verifies the whole backup`,
-  );
+  throw damagedCheckpoint(newest);
+}
+
+export function damagedCheckpoint(seqno: number): LedgerError {
+  const advice = "Remove it. The next run then verifies the whole backup";
+  return new LedgerError("corrupt", `${checkpointName(seqno)} in the backup is damaged. ${advice}`);
 }
 
 /**

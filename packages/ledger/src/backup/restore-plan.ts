@@ -23,7 +23,7 @@ export interface RestorePlan {
 
 /**
  * Finds where a restored ledger will end. Nothing after `to` is kept, except for a signature that
- * follows directly.
+ * directly follows a transaction.
  * @param to - Default: the end of the backup. Damage after this transaction does no harm.
  * @throws {LedgerError} `not-found` if the backup is empty, or if `to` is not in it; `no-snapshot`
  * if the backup does not start with entry 1, and has no state from before `to`; `gap`.
@@ -82,7 +82,7 @@ async function endOf(chunks: readonly ChunkFile[], to: TxId | undefined): Promis
         `transaction ${formatTxId(to)} is not in the backup, which ends with ${formatTxId(backedUp)}`,
       );
     keeps ??= after;
-    if (after?.seqno === to.seqno + 1) return { ...found, last: after };
+    if (after?.seqno === to.seqno + 1 && before?.seqno !== to.seqno) return { ...found, last: after };
     if (before === undefined) continue;
     return { ...found, last: before, ...(before.seqno < to.seqno && keeps !== undefined && { keeps }) };
   }

@@ -22,7 +22,8 @@ const VIEWS_AHEAD_MAX = 1_000_000;
 /** These codes often mean that the backup is good, and that the user has given an old file. */
 const ADVICE: Readonly<Record<string, string>> = {
   "other-service": "Check that the service certificate is the newest one",
-  "bad-tag": "Check that the secrets are from this backup, and as new as it is",
+  "bad-tag":
+    "Check that the secrets are from this backup, and as new as it is. If they are, that entry is damaged. Then restore up to the signature before it",
 };
 const BAD_SNAPSHOT = "If that snapshot is damaged, move it away, and try again";
 
