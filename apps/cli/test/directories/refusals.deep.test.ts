@@ -40,6 +40,12 @@ const recoverIn = (dir: string): Promise<Ended> => start(["recover", "--majority
 const restore = (from: string, dir: string, ...more: string[]): Promise<Ended> =>
   start(["restore", from, "--data-dir", dir, ...world.secrets, ...more]);
 
+/** A node makes the copies of its other files only after its first record. */
+async function asBeforeCopies(dir: string): Promise<void> {
+  for (const name of ["state.json", "state.copy.json", "node.copy.json", "node.copy.private.json"])
+    await rm(`${dir}/${name}`, { force: true });
+}
+
 describe("a node", () => {
   test("does not start without its private file, and members can restore it from its ledger", async () => {
     const at = await copies("node");
@@ -85,9 +91,9 @@ describe("a node", () => {
     expect(await read(at("restored"), "one")).toBe("one");
   });
 
-  test("does not start without its votes, but recovers", async () => {
+  test("does not start without its votes, but recovers if it has no copies", async () => {
     const at = await copies("node");
-    removeWithCopy(at("node", "state.json"));
+    await asBeforeCopies(at("node"));
     await expectRefusal(at(), /state\.json of this node is missing/, () => startIn(at("node")));
     await expectSuccess(recoverIn(at("node")));
     expect(await read(at("node"), "last")).toBe("last");
@@ -96,7 +102,7 @@ describe("a node", () => {
   test("does not take entries for torn because it has the keys of another service", async () => {
     const at = await copies("stale");
     await replace(at("stale"), "other", "node.json", "node.private.json");
-    removeWithCopy(at("stale", "state.json"));
+    await asBeforeCopies(at("stale"));
     await expectRefusal(at(), /do not open the ledger/, () => recoverIn(at("stale")));
   });
 
@@ -146,7 +152,7 @@ describe("a node", () => {
   test("does not found a new service when its ledger and state are away", async () => {
     const at = await copies("stale");
     await rm(at("stale", "ledger"), { recursive: true });
-    removeWithCopy(at("stale", "state.json"));
+    await asBeforeCopies(at("stale"));
     await expectRefusal(at(), /its ledger is missing/, () => startIn(at("stale")));
   });
 
@@ -183,7 +189,7 @@ describe("after a kill", () => {
     const chunk = await readFile(at("node", "ledger", "ledger_1"));
     const endOf = (offset: number): number => offset + 8 + chunk.readUIntLE(offset + 2, 6);
     await writeFile(at("node", "ledger", "ledger_1"), chunk.subarray(0, endOf(endOf(8))));
-    removeWithCopy(at("node", "state.json"));
+    await asBeforeCopies(at("node"));
     await write(at("node"), ["first"]);
   });
 

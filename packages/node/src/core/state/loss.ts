@@ -69,8 +69,11 @@ export function withGap(replay: Replay, loss: Loss | undefined, release: string)
   };
 }
 
-/** The error of a node that has nobody to ask for what it has lost. */
-export function lossError(replay: Replay, { through, why }: Loss, purpose: Purpose): FaultError {
+/**
+ * The error of a node that has nobody to ask for what it has lost.
+ * @param hasEntries - A snapshot alone cannot be restored.
+ */
+export function lossError(replay: Replay, { through, why }: Loss, purpose: Purpose, hasEntries: boolean): FaultError {
   const first = replay.state.ledger.lastSeqno + 1;
   const entries = through.seqno > first ? `the entries ${first} to ${through.seqno}` : `entry ${first}`;
   // The record of an earlier release has no checksum.
@@ -78,7 +81,7 @@ export function lossError(replay: Replay, { through, why }: Loss, purpose: Purpo
   const doubt = isChecked
     ? ""
     : ' If "sealane ledger verify" finds the files intact, state.json may be the damaged one.';
-  return damagedError(replay, `has lost ${entries}: ${why}${doubt}`, purpose);
+  return damagedError(replay, `has lost ${entries}: ${why}${doubt}`, purpose, hasEntries);
 }
 
 /** A recovery would drop those entries for good. */
@@ -87,10 +90,10 @@ export function doubtError(replay: Replay): FaultError {
   return damagedError(replay, `${what}, because its end was torn by a power cut, or damaged.`, "recover");
 }
 
-function damagedError(replay: Replay, what: string, purpose: Purpose): FaultError {
+function damagedError(replay: Replay, what: string, purpose: Purpose, hasEntries = true): FaultError {
   const other =
     purpose === "recover" && replay.hardState.hasPeers !== false ? "Recover from another node, or put" : "Put";
-  const signed = replay.lastSignatures.at(-1);
+  const signed = hasEntries ? replay.lastSignatures.at(-1) : undefined;
   const restore = "`sealane ledger recover-secrets`, and then to `sealane restore` with a new --data-dir and --to";
   const accept = signed ? ` To accept the loss, give this directory to ${restore} ${formatTxId(signed)}.` : "";
   const ways = `${other} a good copy of the ledger files back, or restore a backup.${accept}`;

@@ -181,7 +181,7 @@ export class Restart<Snapshot extends StoredSnapshot> {
     if (keepsGap && hasPeers && hardState !== undefined && !isRecovery) {
       if (loss !== undefined || isInDoubt) replay.handleLoss(withGap(replay, loss, release.name));
     } else if (loss !== undefined) {
-      throw lossError(replay, { ...loss, why: `${loss.why}.${this.#skipped.join("")}` }, this.#purpose);
+      throw lossError(replay, { ...loss, why: `${loss.why}.${this.#skipped.join("")}` }, this.#purpose, !this.#isEmpty);
     } else if (isRecovery && (isInDoubt || hardState?.gap !== undefined)) {
       throw doubtError(replay);
     }
@@ -194,8 +194,9 @@ export class Restart<Snapshot extends StoredSnapshot> {
    */
   #checkNeverVoted(voters: readonly (readonly NodeId[])[], isFirstWrite: boolean): void {
     const { id } = this.#keys;
+    // A host that keeps gaps stores the view of a joiner before its secrets, so it has lost that.
     const isNew = this.#isEmpty
-      ? !voters.flat().includes(id)
+      ? this.#stored.keepsGap !== true && !voters.flat().includes(id)
       : isFirstWrite && voters.flat().every((voter) => voter === id);
     if (isNew) return;
     throw damaged(
