@@ -9,6 +9,8 @@ import { readFrame } from "@sealane/ledger/internal";
 import { startNode } from "@sealane/node";
 import { DataDir } from "@sealane/node/internal";
 import { startCluster } from "@sealane/node/testing";
+import { damageEntry } from "@sealane/tidy/damage";
+import { settled } from "@sealane/tidy/settled";
 import { parseTxId } from "@sealane/wire";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { contentsOf, digestsOf } from "./directories/contents.js";
@@ -171,13 +173,16 @@ test.each([1, 3])("without both copies of its record, no command trusts a ledger
   await ok(...restore, "--to", to);
 });
 
-test("a node that has lost all but its keys does not start as a new one", async () => {
-  const dataDir = (await newDirectory())("node");
-  await cp(join(root, "3", "node1"), dataDir, { recursive: true });
-  for (const name of ["state.json", "state.copy.json", "ledger", "snapshots", "pages.cache"])
-    await rm(join(dataDir, name), { recursive: true, force: true });
-  await expect(startNode({ dataDir, service: { type: "resume" } })).rejects.toThrow("state.json is missing");
-});
+test.each([[[]], [["node.copy.json", "node.copy.private.json"]]])(
+  "a node that has lost its ledger, its record and %j does not vote as a new one",
+  async (more) => {
+    const dataDir = (await newDirectory())("node");
+    await cp(join(root, "3", "node1"), dataDir, { recursive: true });
+    for (const name of ["state.json", "state.copy.json", "ledger", "snapshots", "pages.cache", ...more])
+      await rm(join(dataDir, name), { recursive: true, force: true });
+    await expect(startNode({ dataDir, service: { type: "resume" } })).rejects.toThrow(/state\.json .*is missing/);
+  },
+);
 
 test.each([1, 3])("a node killed before its first copies reports no damage (%i nodes)", async (nodes) => {
   const dataDir = (await newDirectory())("node");
@@ -195,6 +200,50 @@ test.each([1, 3])("a node killed before its first copies reports no damage (%i n
   };
   expect(await start()).toEqual([]);
   expect(await start()).toEqual(expect.arrayContaining(copies.map((name) => `trust its file ${name}`)));
+});
+
+test("a flipped bit in the tag of the last signature passes no command, and the way out works", async () => {
+  const dataDir = (await newDirectory())("node");
+  await cp(original(1), dataDir, { recursive: true });
+  // After a start, one signature follows another.
+  await (await settledStart(dataDir)).stop();
+  await damageEntry(join(dataDir, "ledger"), (await new DataDir(dataDir).readHardState()).commitSeqno, "tag");
+  for (const column of columns) expect([column, await COMMANDS[column](dataDir, 1)]).toEqual([column, "fails"]);
+  const refusal = await startNode({ dataDir, service: { type: "resume" } }).catch(({ message }) => message);
+  const keys = ["--secrets", join(root, "1.json"), "--service-cert", join(dataDir, "service.pem")];
+  const [, to] = /--to (\d+\.\d+)/.exec(refusal);
+  await ok("restore", dataDir, "--data-dir", `${dataDir}-new`, "--embedded", ...keys, "--to", to);
+});
+
+async function settledStart(dataDir: string) {
+  const node = await startNode({ dataDir, service: { type: "resume" } });
+  await settled(node);
+  return node;
+}
+
+test("a restore of ledger files alone says that their end may be missing", async () => {
+  const at = await newDirectory();
+  await cp(join(original(1), "ledger"), at("files/ledger"), { recursive: true });
+  const keys = ["--secrets", join(root, "1.json"), "--service-cert", join(original(1), "service.pem")];
+  expect((await ok("restore", at("files"), "--data-dir", at("new"), "--dry-run", ...keys)).join()).toContain(
+    "perhaps later entries",
+  );
+});
+
+test("a backup tells its own damaged checkpoint from another history", async () => {
+  const at = await newDirectory();
+  await cp(original(1), at("node"), { recursive: true });
+  const backup = ["backup", at("backup"), "--data-dir", at("node")];
+  await ok(...backup);
+  const name = (await readdir(at("backup"))).find((each) => /^checkpoint_[1-9].*json/.test(each));
+  const stored = JSON.parse(await readFile(at(`backup/${name}`), "utf8"));
+  await writeFile(at(`backup/${name}`), JSON.stringify({ ...stored, view: stored.view + 8 }));
+  expect(await command(backup)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining(`${name} in the backup is damaged`),
+  });
+  await rm(at(`backup/${name}`));
+  await ok(...backup);
 });
 
 test("a backup tells its own damaged tail from another history", async () => {

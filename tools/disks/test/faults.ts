@@ -34,8 +34,8 @@ export const DISK_FAULTS: readonly Fault[] = [
   ]),
   fault("gap not stored", "a second restart forgets the gap", [
     `${HOST}/state-file`,
-    "hasPeers, gap, sequence:",
-    "hasPeers, sequence:",
+    "signed, gap, sequence:",
+    "signed, sequence:",
   ]),
   fault("new chunk not noted", "a start does not miss a last chunk that was deleted", [
     `${HOST}/storage`,
@@ -89,7 +89,7 @@ export const DISK_FAULTS: readonly Fault[] = [
   ]),
   fault("backup ignores a loss", "a backup succeeds although its node has lost entries", [
     "operate/src/backup/back-up-node",
-    "if (loss !== undefined && lostByNode === undefined)",
+    "if (loss !== undefined && lostByNode === undefined && !lacksState)",
     "if (false)",
   ]),
   fault("restore ignores a loss", "a restore from a node's directory succeeds without its lost entries", [

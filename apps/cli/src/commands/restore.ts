@@ -83,8 +83,11 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
       await checkApp(flags.app, { files: service.backup, last: service.plan.last.seqno, keys: ledgerSecrets });
   }
   // The place may be the directory of a node.
-  const { knownLoss } = await import("../ledger/recovery-plan.js");
-  const lost = flags.attestation === undefined ? await knownLoss(place, service.plan.backedUp) : [];
+  const { knownLoss, unknownLoss } = await import("../ledger/recovery-plan.js");
+  const lost =
+    flags.attestation === undefined
+      ? [...(await unknownLoss(place)), ...(await knownLoss(place, service.plan.backedUp))]
+      : [];
   for (const line of [...lines(service.plan, to), ...lost]) {
     // With --json, stdout has only the line that describes the node.
     if (json === true) io.warnLine(`sealane: ${line}`);

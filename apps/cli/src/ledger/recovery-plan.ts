@@ -1,15 +1,16 @@
 /** Says what `sealane recover` keeps and drops. It only reads the directory. */
 
+import { readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { nativeSuite } from "@sealane/crypto/native";
 import { LedgerError, type LedgerSource, verifyLedger } from "@sealane/ledger";
 import { lastWritten, planRestore, restoreSource } from "@sealane/ledger/backup";
 import { backupDirectory, confinedDisk, ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
 import { describeHole, holding, mayLackEntries, scanFiles } from "@sealane/ledger/internal";
-import { isOfKind, NODE_FILES } from "@sealane/ledger/names/internal";
+import { isNumbered, isOfKind, NODE_FILES } from "@sealane/ledger/names/internal";
 import { parseSnapshotName } from "@sealane/ledger/snapshot";
 import { storedState } from "@sealane/node/files/internal";
-import { knownCommit, nodeFiles } from "@sealane/operate/internal";
+import { changedSignature, knownCommit, nodeFiles } from "@sealane/operate/internal";
 import { formatTxId, type TxId } from "@sealane/wire";
 import { checkApp } from "../app.js";
 import { CliError } from "../cli-error.js";
@@ -40,8 +41,7 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
         ...(written > last.seqno ? [`lost: ${unsigned}, which no signature covers`] : []),
         ...(damage === undefined ? [] : [`lost: what cannot be read after that (${damage})`]),
         // The host of an attested node could write anything into these notes.
-        ...(!isAttested && (await storedState(dataDir)) === undefined ? [NO_RECORD] : []),
-        ...(isAttested ? [] : await knownLoss(dataDir, last)),
+        ...(isAttested ? [] : [...(await unknownLoss(dataDir)), ...(await knownLoss(dataDir, last))]),
       ],
     };
   } catch (cause) {
@@ -49,6 +49,13 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
     const why = await reasonOf(cause, filesOf(dataDir, isAttested));
     throw new CliError(`the ledger in "${dataDir}" does not show what a recovery would keep: ${why}`, { cause });
   }
+}
+
+/** @returns a line if the folder has a ledger, but nothing that says where that should end. */
+export async function unknownLoss(folder: string): Promise<string[]> {
+  const names = await readdir(folder).catch((): string[] => []); // It may be a place in S3.
+  const isBare = names.includes(NODE_FILES.ledger) && !names.some((name) => isNumbered(name, "checkpoint"));
+  return isBare && (await storedState(folder).catch(() => undefined)) === undefined ? [NO_RECORD] : [];
 }
 
 /** @returns a line about the committed entries after `last`, if the node has heard of any. */
@@ -80,7 +87,8 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean, app
   const { end } = await scanFiles(await files.files());
   const result = await holding(filesOf(dataDir, isAttested), async (held) => {
     const { ledger, snapshots } = await restoreSource(held);
-    return verifyLedger(ledger, { suite: nativeSuite, snapshots });
+    const verified = await verifyLedger(ledger, { suite: nativeSuite, snapshots });
+    return (verified.ok && (await changedSignature(nativeSuite, ledger, state))) || verified;
   });
   const refusal = (what: string, to: string): CliError => {
     const accept = `To accept the loss, give this directory to \`sealane restore\` with a new --data-dir and ${to}`;

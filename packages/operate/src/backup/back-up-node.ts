@@ -15,6 +15,7 @@ import {
 import { errorMessage, seqno } from "@sealane/wire";
 import { type CertificateSource, certificateOfNode, withCertificate } from "../certificate.js";
 import { OperateError, requireOptions } from "../errors.js";
+import { changedSignature } from "../ledger/last-signature.js";
 import { stoppable } from "../stoppable.js";
 import { openOwnStore, type StoreLocation } from "../store/open-store.js";
 import { isDiskFull } from "./full-disk.js";
@@ -109,6 +110,11 @@ export async function backUpNodeIn(environment: Environment, options: BackUpNode
   const lackedBy = await knownCommit(dataDir, source.snapshots);
   // The node may fill a gap during the run, but after the run has looked for its end.
   const lossBefore = await lossIn(dataDir);
+  const changed = await changedSignature(suite, source.ledger, await dataDir.readHardState());
+  if (changed !== undefined) {
+    const what = `${changed.at.file}, entry ${changed.at.seqno}: ${changed.message}`;
+    throw new LedgerError(changed.code, `the ledger of this node is not valid: ${what}. Back up another node`);
+  }
   const wasFull = await isDiskFull(dataDir, !dryRun);
   const done = await withCertificate(
     serviceCertificate,

@@ -23,6 +23,7 @@ import { OperateError, requireOptions } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { type LedgerFiles, openLedgerFiles, wholeOf } from "../store/ledger-files.js";
 import { openOwnStore } from "../store/open-store.js";
+import { changedSignature } from "./last-signature.js";
 import { QuoteAudit, type QuoteFindings } from "./quotes.js";
 
 /** The clock of this machine may be this far behind those of the nodes. */
@@ -97,6 +98,8 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
       attempt < ATTEMPTS_MAX && committed > 0 && existsSync(join(directory ?? "", "..", NODE_FILES.occupant));
     try {
       const result = await checkOnce(files, { first: firstOfOnlyNode(state), last: noted }, options);
+      const changed = result.ok ? await changedSignature(nativeSuite, files.ledger, state) : undefined;
+      if (changed !== undefined) return changed;
       const firstBad = "at" in result ? result.at.seqno : (result.lostEnd?.first ?? 0);
       if (!mayRepeat || firstBad <= committed) return result;
     } catch (error) {

@@ -33,6 +33,8 @@ export interface HardState {
   readonly hasPeers?: boolean | undefined;
   /** @internal The earliest entry that the ledger of this node has ever had. */
   readonly first?: Seqno | undefined;
+  /** @internal A committed signature entry, with the SHA-256 of its bytes in hex. */
+  readonly signed?: { readonly seqno: Seqno; readonly digest: string } | undefined;
 }
 
 export type ReplayKeys = Omit<LogKeys, "ledgerSecrets"> & { readonly ledgerSecrets: readonly KeptSecret[] };

@@ -36,6 +36,7 @@ const Content = shape.object({
   durable: shape.optional(Id),
   hasPeers: shape.optional(shape.boolean),
   first: shape.optional(shape.seqno),
+  signed: shape.optional(shape.object({ seqno: shape.seqno, digest: shape.anyText })),
   gap: shape.optional(shape.object({ view: shape.view, had: Id })),
   /** It grows with each write. */
   sequence: shape.optional(shape.integer()),
@@ -117,8 +118,8 @@ export class StateFile {
     const { needs, view, votedFor = null, commitSeqno, promisedMs = this.#promisedMs } = state;
     const common = { ...(needs && { needs }), view, votedFor, commitSeqno };
     if (this.hasCopies(state)) {
-      const { durable, hasPeers, first, gap } = state;
-      const more = { promisedMs, durable, hasPeers, first, gap, sequence: ++this.#sequence };
+      const { durable, hasPeers, first, signed, gap } = state;
+      const more = { promisedMs, durable, hasPeers, first, signed, gap, sequence: ++this.#sequence };
       await this.kept.write(Content(JSON.parse(JSON.stringify({ version: 3, ...common, ...more }))), true);
     } else {
       await this.kept.write({ version: needs === undefined ? 1 : 2, ...common });

@@ -4,7 +4,7 @@
  */
 import { LedgerError } from "@sealane/ledger";
 import type { FileLedger } from "@sealane/ledger/files";
-import { seqno as asSeqno, errorMessage, type TxId } from "@sealane/wire";
+import { seqno as asSeqno, errorMessage, hex, type TxId } from "@sealane/wire";
 import type { BindOutput, StorageOutput as LogStorageOutput } from "../../core/log/log-output.js";
 import type { Replay } from "../../core/state/replay.js";
 import { NOTHING_YET } from "../../core/state/restart.js";
@@ -53,7 +53,7 @@ export function storageOf(
   /** The last commit whose entries are on the disk. A restart trusts all entries up to there. */
   let { commitSeqno } = stored;
   /** The last signature at or before that commit, and all later ones. */
-  let signatures = replay?.lastSignatures ?? [];
+  let signatures: (TxId & { readonly digest?: Uint8Array })[] = replay?.lastSignatures ?? [];
   /** The last signature on the disk. `hardState.durable` is the one in the record. */
   let durable = signatures.at(-1);
   /** After a failure the disk may lack any earlier decision, so no later one is carried out. */
@@ -164,7 +164,8 @@ export function storageOf(
       switch (output.type) {
         case "append":
           unchanged = Math.min(unchanged ?? ledger.lastSeqno, ledger.lastSeqno);
-          for (const { view, seqno, isSignature } of output.entries) if (isSignature) signatures.push({ view, seqno });
+          for (const { view, seqno, isSignature, digest } of output.entries)
+            if (isSignature) signatures.push({ view, seqno, digest });
           // There is no `await` here if there is room, so the files get entries and `flush`
           // together.
           if (append(output.entries)) break;
@@ -260,7 +261,10 @@ export function storageOf(
     if (!hasFailed || own.areLost) await dataDir.room.use(() => own.check());
     hintWrittenMs = clock.nowMs();
     const first = asSeqno(Math.min(hardState.first ?? ledger.firstSeqno, ledger.firstSeqno));
-    hardState = { ...hardState, commitSeqno, durable, first, hasPeers: handlers.hasPeers() };
+    const { digest } = signatures.find(({ seqno }) => seqno === commitSeqno) ?? {};
+    const signed = digest === undefined ? hardState.signed : { seqno: commitSeqno, digest: hex(digest) };
+    const noted = durable && { view: durable.view, seqno: durable.seqno };
+    hardState = { ...hardState, commitSeqno, durable: noted, first, signed, hasPeers: handlers.hasPeers() };
     await dataDir.writeHardState(hardState);
     hintedSeqno = hardState.commitSeqno;
   }
