@@ -62,8 +62,11 @@ test("archived entries are checked, backed up and restored, and those that are g
   await rm(folder, { recursive: true });
   expect(await verified()).toMatchObject({ code: 1, err: expect.stringContaining("nothing before entry") });
   // An archive that is kept elsewhere is taken out of the note.
-  await rm(join(dataDir, "archives.json"));
+  const archives = join(dataDir, "archives.json");
+  await writeFile(archives, JSON.stringify({ ...JSON.parse(await readFile(archives, "utf8")), folders: [] }));
   expect(await verified()).toMatchObject({ code: 0 });
+  await rm(archives);
+  expect(await verified()).toMatchObject({ code: 1, err: expect.stringContaining("has lost the entries 1 to") });
   expect((await command("recover", "--dry-run", "--data-dir", dataDir)).out).toContain("missing: the entries 1 to");
 
   // A node that has heard of later commits gives no complete backup. A recovery outdates its note.

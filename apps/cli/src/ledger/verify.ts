@@ -50,7 +50,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     const entries = `the entries ${missing.from} to ${result.firstSeqno - 1}`;
     const [what, advice] =
       missing.folders.length === 0
-        ? [`the node has lost ${entries}, and it has no archive and no other node`, LOST_ADVICE]
+        ? [`the node has lost ${entries}, which no archive and no other node has`, LOST_ADVICE]
         : [`${entries} are in none of the node's archives (${missing.folders.join(", ")})`, ARCHIVE_ADVICE];
     failures.push(`${what}, so nothing before entry ${result.firstSeqno} was checked. ${advice}`);
   }

@@ -14,7 +14,7 @@ import {
   verifyLedgerContains,
   verifyStatements,
 } from "@sealane/ledger";
-import { missingFromArchives } from "@sealane/ledger/files";
+import { missingFromArchives, readArchiveNote } from "@sealane/ledger/files";
 import { lastCheckpoint } from "@sealane/ledger/internal";
 import { copyOf, NODE_FILES, PREFIX } from "@sealane/ledger/names/internal";
 import { storedState } from "@sealane/node/files/internal";
@@ -144,10 +144,7 @@ async function checkOnce(
   const quotes = checks.watcher.findings;
   const { findings = [] } = result;
   const { ledger: directory } = directories;
-  const { first: from = result.firstSeqno } = noted;
-  const missing =
-    (directory === undefined ? undefined : await missingFromArchives(directory, result.firstSeqno)) ??
-    (from < result.firstSeqno ? { from, isGap: false, folders: [] } : undefined);
+  const missing = directory === undefined ? undefined : await missingBefore(result.firstSeqno, directory, noted.first);
   const first = (result.lastSigned?.seqno ?? result.firstSeqno - 1) + result.unsigned + 1;
   const lostEnd = noted.last >= first ? { first, last: noted.last } : undefined;
   const ok = missing === undefined && lostEnd === undefined && findings.every(({ type }) => type === "contained");
@@ -161,6 +158,15 @@ async function checkOnce(
     ...(lostEnd && { lostEnd }),
     ...(timeAheadMs > CLOCK_BEHIND_MS_MAX && { timeAheadMs }),
   };
+}
+
+/** @param had - The first entry that the node has had, unless it can fetch such entries again. */
+async function missingBefore(first: number, directory: string, had = first): ReturnType<typeof missingFromArchives> {
+  // An operator may keep an archive elsewhere, and take its folder out of the note.
+  const from = Math.max(had, (await readArchiveNote(directory)).last + 1);
+  return (
+    (await missingFromArchives(directory, first)) ?? (from < first ? { from, isGap: false, folders: [] } : undefined)
+  );
 }
 
 /**
