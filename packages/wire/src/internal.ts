@@ -2,6 +2,7 @@
 
 export { EVENTS_PAGE_MAX, parseAppendAnswer, parseEventsPage } from "./api/events.js";
 export { LATE_MS, LagWatch, type LateNode, lagText } from "./api/lag-watch.js";
+export { REPAIR_CHARS_MAX, REPORTED_MAX } from "./api/past.js";
 export { fieldName, issueText, type SchemaResult } from "./api/schema.js";
 export { type Soundness, soundnessOf } from "./api/soundness.js";
 export * as shape from "./api/stored-shapes.js";

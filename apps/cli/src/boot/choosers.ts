@@ -40,6 +40,7 @@ export const CHOOSERS = {
   "read-lease": "image",
   "snapshot-every": "image",
   "cache-mb": "image",
+  "scrub-every": "image",
   "upgrade-after": "image",
   "replace-after": "image",
   "old-clients": "image",

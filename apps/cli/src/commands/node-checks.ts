@@ -23,6 +23,7 @@ export interface NodeFlags {
   readonly readLease?: number;
   readonly snapshotEvery?: number;
   readonly cacheMb?: number;
+  readonly scrubEvery?: number;
   readonly upgradeAfter?: number;
   readonly replaceAfter?: number;
   readonly archive?: readonly string[];

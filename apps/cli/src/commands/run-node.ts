@@ -35,7 +35,7 @@ const VOTES_PATIENCE_MS = 2_000;
 const YEAR_MS = 365 * 24 * 3_600_000;
 
 export function addNodeOptions(command: Command): Command {
-  const { electionTimeoutMs, heartbeatMs, snapshotEvery, upgradeAfterMs, replaceAfterMs } = NODE_DEFAULTS;
+  const { electionTimeoutMs, heartbeatMs, snapshotEvery, scrubEveryMs, upgradeAfterMs, replaceAfterMs } = NODE_DEFAULTS;
   return command
     .requiredOption(
       "--data-dir <dir>",
@@ -72,6 +72,11 @@ export function addNodeOptions(command: Command): Command {
       wholeNumber(1, 2 ** 20),
     )
     .option(
+      "--scrub-every <duration>",
+      `check all files for damage once in this time (default: ${durationText(scrubEveryMs)})`,
+      duration(1, YEAR_MS),
+    )
+    .option(
       "--upgrade-after <duration>",
       `use the formats of a new release when all nodes have run it for this time (default: ${durationText(upgradeAfterMs)})`,
       duration(0, YEAR_MS),
@@ -83,7 +88,7 @@ export function addNodeOptions(command: Command): Command {
     )
     .option(
       "--archive <dir>",
-      "a folder of old ledger files, a backup, or s3://BUCKET/PREFIX, where the node reads what its disk lacks; repeat it for each place",
+      "a folder of old ledger files, a backup, or s3://BUCKET/PREFIX, where the node reads what its disk lacks, and from which it repairs damaged files; repeat it for each place",
       paths,
     )
     .option("--public", "confirm that an embedded ledger gets ports, although its application lets everyone in")
@@ -310,6 +315,7 @@ function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOptions, "ser
     ...(flags.readLease !== undefined && { readLease: { clockDriftMax: flags.readLease / 100 } }),
     ...(flags.snapshotEvery !== undefined && { snapshotEvery: flags.snapshotEvery }),
     ...(flags.cacheMb !== undefined && { cacheBytes: flags.cacheMb * 2 ** 20 }),
+    ...(flags.scrubEvery !== undefined && { scrubEveryMs: flags.scrubEvery }),
     ...(flags.upgradeAfter !== undefined && { upgradeAfterMs: flags.upgradeAfter }),
     ...(flags.replaceAfter !== undefined && { replaceAfterMs: flags.replaceAfter }),
     ...(flags.public === true && { public: true }),

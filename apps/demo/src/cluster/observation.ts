@@ -98,6 +98,7 @@ export class Observation {
       case "web-certificate":
       case "snapshot-skipped":
       case "rebuilding":
+      case "repaired":
       case "skipped-ahead":
       case "problem":
       case "issuer":

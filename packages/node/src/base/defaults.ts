@@ -12,6 +12,7 @@ export const NODE_DEFAULTS = {
   upgradeAfterMs: 3_600_000,
   /** Longer than a machine needs to start again. CockroachDB waits as long for a silent node. */
   replaceAfterMs: 300_000,
+  scrubEveryMs: 7 * 24 * 3_600_000,
 };
 
 /**

@@ -79,6 +79,11 @@ export type Happening =
    * This may take minutes, and loses nothing.
    */
   | { readonly type: "rebuilding"; readonly why: string; readonly map?: string }
+  /**
+   * The node has written a damaged or missing file again. `what` names the file, and `from` says
+   * where the good bytes came from, such as "the node at 10.0.0.2:8001".
+   */
+  | { readonly type: "repaired"; readonly what: string; readonly from: string }
   /** The node was far behind. It continues from a snapshot, and fetches these entries later. */
   | { readonly type: "skipped-ahead"; readonly from: number; readonly to: number }
   /**

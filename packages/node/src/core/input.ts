@@ -82,7 +82,10 @@ export type Input =
   | ({ readonly type: "held" } & Held)
   /** The host has carried out a `fetch-past` output. */
   | { readonly type: "past-fetched"; readonly hasWorked: boolean }
-  /** The host has found a damaged file. With `isOfState`, it needs that one to build the state. */
+  /**
+   * The host has found a damaged file. With `isOfState`, it needs that one to build the state, so
+   * the node tries once to take a new snapshot.
+   */
   | { readonly type: "files-damaged"; readonly isOfState: boolean }
   /** The host has found no snapshot for a `skip-ahead` output, so this core continues. */
   | { readonly type: "snapshot-missed" };

@@ -248,6 +248,12 @@ export class NodeCore {
     return openCommitted(this.#log, bytes, at) !== undefined;
   }
 
+  /** @internal The last committed entry. Its hash vouches for all entries before it. */
+  get committedLeaf(): { readonly seqno: number; readonly hash: Uint8Array } {
+    const { replica, state } = this.#log;
+    return { seqno: replica.commitSeqno, hash: state.ledger.leaf(replica.commitSeqno).slice() };
+  }
+
   /** Whether this node was removed from its service. It can never take part again. */
   get isRetired(): boolean {
     return this.#log.standing.isRetired;
@@ -265,7 +271,11 @@ export class NodeCore {
     const [behind, primaryCommit] = [this.#log.behind, this.#log.primaryCommit(this.#nowMs)];
     const cache = this.checkpoints?.cache;
     const vitals = { queues: this.#features.queues, behind, primaryCommit, clockAheadMs, ledgerAheadMs, past };
-    return { ...vitals, ...(cache && { cache }), ...(this.#holdings.isDamaged && { hasScrubFailed: true }) };
+    return {
+      ...vitals,
+      ...(cache && { cache }),
+      ...((this.#holdings.report?.damaged ?? this.#holdings.isDamaged) && { hasScrubFailed: true }),
+    };
   }
 
   state(nowMs: number): NodeState {
@@ -286,10 +296,6 @@ function groundwork({ machine, log, entryReads, peers, forwarder }: NodeParts, s
       leave: () => machine.handleLeave(),
       "peer-down": ({ node }, nowMs) => log.handlePeerDown(node, nowMs),
       persisted: ({ token }, nowMs) => log.handlePersisted(token, nowMs),
-      "files-damaged": ({ isOfState }) => {
-        machine.handleDamage();
-        if (isOfState) log.saveState();
-      },
       "snapshot-stored": ({ seqno: at, failure }) => log.snapshots.handleStored(at, failure),
       entries: ({ id, entries, firstHeld, problem, file }, nowMs) =>
         entryReads.handleEntries(id, entries, nowMs, firstHeld, problem, file),

@@ -7,7 +7,7 @@ import type { FetchPastOutput } from "./features/holdings/backfill.js";
 import type { SkipAheadOutput } from "./features/holdings/skip-ahead.js";
 import type { InquireOutput } from "./features/membership/inquiry.js";
 import type { SnapshotCommittedOutput } from "./features/proofs/proofs.js";
-import type { ReadOutput } from "./log/entry-reads.js";
+import type { CheckOutput, ReadOutput } from "./log/entry-reads.js";
 import type { BindOutput, CertificateOutput, SnapshotOutput, StorageOutput } from "./log/log-output.js";
 import type { MilestoneOutput } from "./milestones.js";
 import type { PeerAddressOutput, TransmitOutput } from "./peers/peers.js";
@@ -17,6 +17,7 @@ export type Output =
   | StorageOutput
   | CertificateOutput
   | ReadOutput
+  | CheckOutput
   | FetchPastOutput
   | SkipAheadOutput
   /** The host stores snapshots in this order too, but they need not wait for storage. */

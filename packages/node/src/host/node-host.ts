@@ -362,6 +362,8 @@ export class NodeHost {
       case "read":
         void this.#past.read(output);
         break;
+      case "check-entries":
+        break;
       case "fetch-past":
         this.#past.fetch(output);
         break;

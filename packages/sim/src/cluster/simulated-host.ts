@@ -314,6 +314,8 @@ export class SimulatedHost {
         case "read":
           core.handle({ type: "entries", id: output.id, ...this.#files.read(output) }, localMs);
           break;
+        case "check-entries": // Only a host that repairs its files gets this.
+          break;
         case "fetch-past":
           this.#fetching = { ...output, dueMs: nowMs + FETCH_MS };
           break;

@@ -4,15 +4,31 @@
  */
 import { documentParser, NodeIdText, type Parser } from "./document.js";
 import { NODES_MAX } from "./join.js";
-import { boolean, integer, list, nullable, openObject, optional, type TypeOf } from "./shape.js";
+import { boolean, integer, list, nullable, openObject, optional, type TypeOf, text } from "./shape.js";
+
+/** A node reports at most this many missing ranges, and as many repairs. */
+export const REPORTED_MAX = 8;
+/** The most characters that say what a node has repaired. */
+export const REPAIR_CHARS_MAX = 200;
 
 const Holding = openObject({
   /** The node has every entry from this one on, on its disk or in its archives. */
   first: integer(1),
   /** The first entry on its own disk. */
   firstOnDisk: integer(1),
-  /** True if one of its files was found damaged or unreadable, until an operator ends that. */
+  /** True while one of its files is damaged, unreadable or missing. */
   damaged: optional(boolean),
+  /**
+   * The entries that it lacks because of that, oldest first. The list is empty if only a snapshot is
+   * damaged. Releases before 0.6.0 repair nothing, and leave it out.
+   */
+  missing: optional(list(openObject({ first: integer(1), last: integer(1) }), REPORTED_MAX)),
+  /** Its latest repairs, oldest first. `what` names a file, and `atMs` counts from 1970. */
+  repairs: optional(list(openObject({ what: text(REPAIR_CHARS_MAX), atMs: integer(0) }), REPORTED_MAX)),
+  /** When its scrub last finished a pass over all files, in ms since 1970. */
+  scrubbedMs: optional(integer(0)),
+  /** In a report to the primary: the node asks for a new snapshot, to replace a damaged one. */
+  wantsSnapshot: optional(boolean),
   /** True while it may lack entries that it had confirmed, so that its votes count for less. */
   gap: optional(boolean),
 });

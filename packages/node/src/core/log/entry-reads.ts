@@ -36,6 +36,13 @@ export interface ReadOutput {
   readonly source?: ReadSource;
 }
 
+/** These entries may be damaged on the node's disk. The host checks them, and repairs them. */
+export interface CheckOutput {
+  readonly type: "check-entries";
+  readonly first: number;
+  readonly last: number;
+}
+
 export type EntryRange = Pick<ReadOutput, "from" | "through" | "bytesMax">;
 
 /**
@@ -76,12 +83,12 @@ interface Trouble {
 
 export class EntryReads {
   readonly #open = new Map<number, Reading>();
-  readonly #outputs: Outputs<ReadOutput>;
+  readonly #outputs: Outputs<ReadOutput | CheckOutput>;
   readonly #others: OtherSources | undefined;
   readonly #troubles = new BoundedMap<string, Trouble>(SOURCES_MAX);
   #nextId = 0;
 
-  constructor(outputs: Outputs<ReadOutput>, others?: OtherSources) {
+  constructor(outputs: Outputs<ReadOutput | CheckOutput>, others?: OtherSources) {
     this.#outputs = outputs;
     this.#others = others;
   }
@@ -93,6 +100,11 @@ export class EntryReads {
 
   read(range: EntryRange, done: Done, checked: Checked = "first"): void {
     this.#ask({ range, checked, done, source: undefined });
+  }
+
+  /** Says that the node's own copy of these entries may be damaged. */
+  suspect(first: number, last: number): void {
+    if (this.#others?.holdings.own?.missing !== undefined) this.#outputs.push({ type: "check-entries", first, last });
   }
 
   /** Like `read` with `all`, but it leaves out the node's own files. */
@@ -126,6 +138,8 @@ export class EntryReads {
       );
       return;
     }
+    if (source === undefined && good.length < entries.length)
+      this.suspect(range.from + good.length, range.from + good.length);
     if (good.length > 0) {
       if (source !== undefined) this.#handleSuccess(source);
       done(good, nowMs, "");

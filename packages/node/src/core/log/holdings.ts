@@ -10,7 +10,7 @@ const REPORT_HEARTBEATS = 20;
 /** A report counts for this many times as long. */
 const REPORTS_MISSED_MAX = 3;
 
-/** What the host holds. */
+/** What the host holds. A host that gives `missing` also carries out the output `check-entries`. */
 export interface Held extends Holding {
   /** The names of its archives. */
   readonly archives: readonly string[];
@@ -38,7 +38,7 @@ export class Holdings {
   waitsFor: PastState["waitsFor"];
   /** Whether this node may have lost entries that it had confirmed. */
   hasGap = false;
-  /** Whether a check or a read has found a damaged file on this node's disk. */
+  /** Whether a check or a read has found damage. It counts only if the host does not say that. */
   isDamaged = false;
   readonly #id: NodeId;
   readonly #nodes: () => readonly NetworkNode[];
@@ -57,7 +57,7 @@ export class Holdings {
 
   /** What this node says about itself. */
   get report(): Holding | undefined {
-    return this.own && knownFields({ ...this.own, damaged: this.isDamaged, gap: this.hasGap });
+    return this.own && knownFields({ ...this.own, damaged: this.own.damaged ?? this.isDamaged, gap: this.hasGap });
   }
 
   /** On the primary. */
@@ -114,6 +114,14 @@ export class Holdings {
   }
 }
 
-function knownFields({ first, firstOnDisk, damaged, gap }: Holding): Holding {
-  return { first, firstOnDisk, ...(damaged && { damaged }), ...(gap && { gap }) };
+function knownFields({ first, firstOnDisk, damaged, gap, missing, repairs, scrubbedMs }: Holding): Holding {
+  return {
+    first,
+    firstOnDisk,
+    ...(damaged && { damaged }),
+    ...(damaged && missing && { missing: missing.map((range) => ({ first: range.first, last: range.last })) }),
+    ...(repairs?.[0] && { repairs: repairs.map(({ what, atMs }) => ({ what, atMs })) }),
+    ...(scrubbedMs !== undefined && { scrubbedMs }),
+    ...(gap && { gap }),
+  };
 }

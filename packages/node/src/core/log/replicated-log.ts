@@ -221,11 +221,6 @@ export class ReplicatedLog {
     if (!this.standing.wasRemoved) this.#give({ type: "loaded", token, from, entryBytes }, nowMs);
   }
 
-  /** A node that is alone may have the last good copy of the state, so it takes a snapshot. */
-  saveState(): void {
-    if (this.replica.activeNodes.join() === this.#config.id) this.snapshots.hurry();
-  }
-
   /** Makes another node the primary, if that is possible now. */
   handOver(to: NodeId, nowMs: number): void {
     if (this.replica.transferringTo === undefined) this.#give({ type: "transfer", to }, nowMs);
@@ -291,7 +286,7 @@ export class ReplicatedLog {
 
   /**
    * Another node takes over if this primary has no room for new writes, has the wrong time for what
-   * is scheduled, has damaged files, or stops soon.
+   * is scheduled, or stops soon.
    */
   #handOverUnwanted(nowMs: number): void {
     if (!this.#leads || !this.#avoidsLeading || this.#config.readLease !== undefined) {

@@ -120,9 +120,12 @@ export class Snapshots {
     return this.#isUrgent && this.#phase.type === "idle" && this.#chunkEnds.length === 0;
   }
 
-  /** Makes one snapshot due now, unless this node takes none. Other nodes will not take it. */
+  /**
+   * Makes one snapshot due now, unless one is under way or this node takes none. A backup gets it
+   * only if its primary hurries too.
+   */
   hurry(): void {
-    this.#isUrgent = Number.isFinite(this.#every);
+    this.#isUrgent ||= Number.isFinite(this.#every) && this.#phase.type === "idle";
   }
 
   /** Whether the signature at `at` should end a chunk, so that a snapshot can be taken there. */

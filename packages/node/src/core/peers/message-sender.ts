@@ -27,7 +27,7 @@ export interface SenderParts {
   readonly log: Pick<ReplicatedLog, "handleLoaded" | "replica">;
   readonly payloads: Payloads;
   readonly peers: Pick<Peers, "seal">;
-  readonly entryReads: Pick<EntryReads, "read" | "readElsewhere">;
+  readonly entryReads: Pick<EntryReads, "read" | "readElsewhere" | "suspect">;
   readonly outputs: Outputs<TransmitOutput>;
 }
 
@@ -84,6 +84,7 @@ export function messageSender({ log, payloads, peers, entryReads, outputs }: Sen
       from > stored ? handleRead([], nowMs) : entryReads.read({ ...range, through: stored }, handleRead, "all");
     // An entry's tag does not cover its flags. Only the next signature shows that damage.
     const isRefused = log.replica.peers.some(({ node, refusesAfter }) => node === to && refusesAfter !== undefined);
+    if (isRefused && from <= stored) entryReads.suspect(from, from);
     if (from <= stored && !isRefused) readOwn(askedMs);
     else
       entryReads.readElsewhere(

@@ -9,8 +9,6 @@ export class Machine {
   readonly #outputs: Outputs;
   #disk: DiskState = "ok";
   #isLeaving = false;
-  /** As primary, this node could not give a late one what it needs. */
-  #isDamaged = false;
   /** How far the time of day is ahead of the timers' clock. */
   #aheadMs = 0;
   #aheadOfOthersMs: number | undefined = 0;
@@ -73,16 +71,12 @@ export class Machine {
 
   /** @param clocks - How many were compared. Of only two, nobody knows which one is wrong. */
   avoidsLeading(clocks: number): boolean {
-    if (this.#disk !== "ok" || this.#isLeaving || this.#isDamaged) return true;
+    if (this.#disk !== "ok" || this.#isLeaving) return true;
     return this.#hasWrongClock && !this.#isTie && clocks > 2;
   }
 
   handleDisk(state: DiskState): void {
     this.#disk = state;
-  }
-
-  handleDamage(): void {
-    this.#isDamaged = true;
   }
 
   handleLeave(): void {

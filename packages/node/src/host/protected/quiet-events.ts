@@ -27,6 +27,7 @@ const RULES: Rules = {
   issuer: { issuer: keep, state: keep, problem: "outline" },
   "snapshot-failed": { seqno: keep, problem: keep, message: "outline" },
   rebuilding: { why: "outline", map: keep },
+  repaired: { what: keep, from: keep },
   "skipped-ahead": { from: keep, to: keep },
   "snapshot-skipped": { name: keep, why: "outline" },
   asked: { id: keep, route: keep, path: "drop", traceparent: "trace", tracestate: "drop" },

@@ -150,7 +150,8 @@ export interface NodeOptions extends Voting {
   /**
    * Where the node reads old entries that its disk lacks: folders of chunks or backups, or stores
    * from `openStore` of `@sealane/operate`. It only reads there, and does not fetch what they have.
-   * Give them at each start. The node knows by itself where its own chunks were archived.
+   * It also repairs its own files from them. Give them at each start. The node knows by itself
+   * where its own chunks were archived.
    */
   readonly archives?: readonly (string | ArchiveStore)[];
   /** Where other nodes connect. Default: a free port of 127.0.0.1. */
@@ -187,6 +188,8 @@ export interface NodeOptions extends Voting {
    * eighth of the machine's memory, from 64 MiB to 1 GiB. An attested node keeps all in memory.
    */
   readonly cacheBytes?: number;
+  /** The node checks all its files for damage once in this time. Default: a week. */
+  readonly scrubEveryMs?: number;
   /**
    * When all nodes have run a new release for this long, the service begins to use its formats.
    * Until then you can go back to the release before. Default 3,600,000 ms, which is one hour.
@@ -239,6 +242,7 @@ export interface Settings
   readonly environment: Environment;
   readonly appClaim: AppClaim;
   readonly cacheBytes: number;
+  readonly scrubEveryMs: number;
   /** Whether the node runs under SEV-SNP, where its host must learn none of its data. */
   readonly isProtected: boolean;
   /** Whether the node has no ports, and lets its process end. */
@@ -277,6 +281,9 @@ export function settingsOf({ service, ...options }: NodeOptions, environment = s
     throw new RangeError(
       `cacheBytes must be a whole number of at least ${CACHE_BYTES_MIN}, not ${JSON.stringify(cacheBytes)}`,
     );
+  const { scrubEveryMs } = rest;
+  if (!(scrubEveryMs > 0 && Number.isFinite(scrubEveryMs)))
+    throw new RangeError(`scrubEveryMs must be a number above 0, not ${scrubEveryMs}`);
   const isProtected = given.attestation?.type === "snp";
   if (isProtected && service.type === "restore" && service.ledgerSecrets.length > 0) {
     throw new RangeError("the host may know these ledgerSecrets. Give none, and let the members give their shares");

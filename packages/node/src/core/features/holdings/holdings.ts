@@ -5,6 +5,7 @@ import { RequestError, unlessThrown } from "../../../base/errors.js";
 import type { Feature } from "../../feature.js";
 import type { Holdings } from "../../log/holdings.js";
 import type { NodeParts } from "../../requests/node-parts.js";
+import { FORMATS_WITH_GAPS } from "../../state/formats.js";
 import { Backfill, type FetchPastOutput } from "./backfill.js";
 import { LateNodes } from "./late-nodes.js";
 import { LogTroubles } from "./log-troubles.js";
@@ -22,22 +23,21 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
   /** Whether the last report is out of date, or has got no list in return. */
   let isUrgent = true;
   let isAsking = false;
-  let hasReportedDamage = false;
+  let wantsSnapshot = false;
 
   function dueMs(): number {
     const { primary, view } = log.replica;
     const isIdle = known.own === undefined || primary === undefined || primary === config.id || log.standing.isRetired;
     if (isIdle || (isAsking && reportedIn === view)) return Number.POSITIVE_INFINITY;
     // A node wants to know soon who has the entries that it lacks, and when writes commit again.
-    const isSoon =
-      isUrgent || reportedIn !== view || known.isDamaged !== hasReportedDamage || known.waitsFor !== undefined;
+    const isSoon = isUrgent || reportedIn !== view || known.waitsFor !== undefined;
     return reportedMs + (isSoon ? config.timing.heartbeatMs : known.reportEveryMs);
   }
 
   function report(nowMs: number): void {
-    const holding = known.report;
+    const holding = known.report && { ...known.report, ...(wantsSnapshot && { wantsSnapshot }) };
     if (holding === undefined) return;
-    hasReportedDamage = known.isDamaged;
+    wantsSnapshot = false;
     reportedIn = log.replica.view;
     reportedMs = nowMs;
     isUrgent = false;
@@ -76,19 +76,29 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
         type: "local",
         run({ body, node }, nowMs) {
           if (node === undefined) throw new RequestError("forbidden", "Only a node can say which entries it holds.");
-          known.handleReport(node, parseHolding(parseExactJson(body)), nowMs);
+          const holding = parseHolding(parseExactJson(body));
+          known.handleReport(node, holding, nowMs);
+          if (holding.wantsSnapshot) log.snapshots.hurry();
           return known.state(nowMs);
         },
       },
     },
     on: {
       start: followGap,
-      held({ first, firstOnDisk, archives, wants, skipsAhead }) {
-        isUrgent ||= first !== known.own?.first || firstOnDisk !== known.own.firstOnDisk;
-        known.own = { first, firstOnDisk, archives, wants, skipsAhead };
+      held({ type: _, ...held }) {
+        const before = JSON.stringify(known.report);
+        known.own = held;
+        isUrgent ||= JSON.stringify(known.report) !== before;
       },
-      "files-damaged"() {
+      "files-damaged"({ isOfState }) {
         known.isDamaged = true;
+        isUrgent = true;
+        const leads = log.standing.role === "primary";
+        const isAlone = log.replica.activeNodes.join() === config.id;
+        // Only a primary can write the evidence, and one of an earlier release ignores the request.
+        if (!isOfState || !(leads || isAlone || log.formats >= FORMATS_WITH_GAPS)) return;
+        log.snapshots.hurry();
+        wantsSnapshot = !leads && !isAlone;
       },
       "past-fetched": ({ hasWorked }, nowMs) => backfill.handleFetched(hasWorked, nowMs),
       "snapshot-missed": (_, nowMs) => skipAhead.handleMissed(nowMs),

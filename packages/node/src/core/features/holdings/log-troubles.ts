@@ -30,7 +30,7 @@ export class LogTroubles {
       if ((refusesAfter !== undefined) === this.#refusing.includes(node)) continue;
       const why =
         `that node keeps refusing those after entry ${refusesAfter}, so it gets them more and more rarely. ` +
-        "Run `sealane ledger verify` on both nodes";
+        "This node checks its own copy of them. If that does not help, check the memory and the disk of both";
       const what = `pass its entries to node ${node}`;
       this.#outputs.observe?.({ type: "problem", what, why: refusesAfter === undefined ? undefined : why });
     }
