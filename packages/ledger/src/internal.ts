@@ -1,7 +1,8 @@
 /** Entry point `@sealane/ledger/internal`: what only sibling packages need. It may change. */
 export { lastCheckpoint } from "./backup/place.js";
-export { EarlierChunk } from "./chunks/earlier-chunk.js";
 export { holding } from "./chunks/ledger-source.js";
+export { chunkParts, type RebuildParts, rebuildChunk, type SeqnoRange, type WantedChunk } from "./chunks/rebuild.js";
+export { aroundBadSectors, type CopyFile, type EntrySource, fileCopies, isRefusal, salvage } from "./chunks/salvage.js";
 export { describeHole, type Hole, type LedgerEnd, mayLackEntries } from "./chunks/scan.js";
 export { scanFiles } from "./chunks/scan-files.js";
 export { stampFor } from "./entry/add-stamp.js";
@@ -9,7 +10,6 @@ export { readFrame } from "./entry/entry-frame.js";
 export { MIGRATIONS_TABLE, PRESENT_CODECS_TABLE } from "./entry/key-codecs.js";
 export { isPublicMap } from "./entry/order.js";
 export type { Sealing } from "./entry/sealing.js";
-export { isDamageNoted, noteDamage } from "./files/damage-note.js";
 export { findKeyCodecs, type KnownMap, presentKeyCodec } from "./prove/find-codecs.js";
 export {
   type CodecNeed,

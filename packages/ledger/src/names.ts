@@ -26,6 +26,8 @@ export const NODE_FILES = {
   behind: "behind.json",
   behindValid: "behind.valid",
   behindKept: "behind.kept",
+  scrub: "scrub.json",
+  /** Release 0.5.0 left this empty file when it had found damage. */
   damaged: "damaged",
   occupant: "occupant",
   occupantLock: "occupant.lock",
@@ -46,7 +48,7 @@ export const PREFIX = {
 
 /** A snapshot has this suffix while it is written. */
 export const SNAPSHOT_DRAFT_SUFFIX = ".part";
-/** A chunk has this suffix while its node lacks the entries after it. */
+/** A node removes a file with this suffix when its ledger has those entries again. */
 export const ASIDE_SUFFIX = ".aside.ignored";
 
 const CHUNK_NAME = /^ledger_([1-9][0-9]{0,15})(?:-([1-9][0-9]{0,15})(\.committed)?)?$/;
@@ -56,7 +58,7 @@ const SET_ASIDE = /^ledger_.*\.(?:ignored|recovery)$/;
 const SNAPSHOT_NAME = /^snapshot_([1-9][0-9]{0,15})_([1-9][0-9]{0,15})(\.committed(?:_[0-9]+)?)?$/;
 const TAIL_NAME = /^tail_([1-9][0-9]{0,15})-([1-9][0-9]{0,15})$/;
 const CHECKPOINT_NAME = /^checkpoint_([0-9]{1,16})\.(json|end)$/;
-const ASIDE_MARK = /^aside_([0-9]+)\.ignored$/;
+const COPY_NAME = /(?:^|\/)(?:ledger|tail)_([1-9][0-9]{0,14})(?:-([1-9][0-9]{0,14}))?(?:\.[^/]*)?$/;
 
 export interface ChunkName {
   readonly name: string;
@@ -206,13 +208,17 @@ export function fetchedName(owner: string): string {
   return `fetched-${owner}.ignored`;
 }
 
-/** This empty file exists while a node sets the chunks before a snapshot aside. */
-export function asideMarkName(snapshot: number): string {
-  return `aside_${snapshot}.ignored`;
+/** The first free name under which a node keeps a chunk only as a source for repairs. */
+export function asideName(name: string, taken: readonly string[]): string {
+  let aside = name + ASIDE_SUFFIX;
+  for (let number = 2; taken.includes(aside); number++) aside = `${name}.${number}${ASIDE_SUFFIX}`;
+  return aside;
 }
 
-/** @returns the seqno of the snapshot, if `asideMarkName` has made this name. */
-export function parseAsideMark(name: string): number | undefined {
-  const [, snapshot] = ASIDE_MARK.exec(name) ?? [];
-  return snapshot === undefined ? undefined : Number(snapshot);
+/** The entries that a chunk or a tail may have, also if it was set aside or is in a folder. */
+export function copyNamed(name: string): Pick<ChunkName, "first" | "last"> | undefined {
+  const [, first, last] = COPY_NAME.exec(name) ?? [];
+  return first === undefined
+    ? undefined
+    : { first: Number(first), last: last === undefined ? undefined : Number(last) };
 }

@@ -1,8 +1,10 @@
 /** Entry point `@sealane/node/internal`, for sibling packages. It is not promised. */
 export type { ApiRequest } from "./host/api/api-server.js";
 export { backupSourceIn, noteBackupIn } from "./host/directory/backup-source.js";
+export { entriesText } from "./host/directory/damage-list.js";
 export { DataDir } from "./host/directory/data-dir.js";
 export type { NodePorts, PortHandlers } from "./host/ports.js";
+export { type RepairedFiles, repairFiles } from "./host/repair/repair-files.js";
 export { type Clock, pause } from "./host/shared/clock.js";
 export {
   type BlockingDisk,

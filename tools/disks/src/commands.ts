@@ -2,7 +2,7 @@
 import type { NodeOptions } from "@sealane/node";
 import { backUpNodeIn, prepareRestoreIn } from "@sealane/operate/internal";
 import { errorMessage, formatTxId } from "@sealane/wire";
-import { Holdings } from "./holdings.js";
+import { Entries, Holdings } from "./holdings.js";
 import { DATA_DIR, Machine } from "./machine.js";
 import { Network } from "./network.js";
 import type { Scene } from "./scene.js";
@@ -49,7 +49,7 @@ export async function backUpAndRestore(scene: Scene, machine: Machine, wanted: r
   tell(`the backup of ${machine.name} ends: ${problems?.join(". ") ?? "interrupted"}`);
   scene.count(problems?.length === 0 ? "backups" : "backups that fail");
   if (problems?.length !== 0) return false;
-  const backup = new Holdings(machine.disk.durableNames, BACKUP_DIR);
+  const backup = new Holdings(scene.world.entries, [machine.disk.durableNames], BACKUP_DIR);
   const missing = wanted.find((write) => !write.isExcused && !holds(backup, write));
   if (missing !== undefined)
     throw new Violation("true success", `the backup of ${machine.name} lacks the write ${formatTxId(missing.id)}`);
@@ -98,5 +98,5 @@ function copyOf(scene: Scene, { name, disk }: Machine, purpose: string): Machine
 
 /** No other machine reaches it. */
 function spare({ world }: Scene, name: string): Machine {
-  return new Machine(name, { ...world, network: new Network(world.random) });
+  return new Machine(name, { ...world, network: new Network(world.random), entries: new Entries() });
 }

@@ -14,15 +14,13 @@ const BLOCK_BYTES = [512, 4_096];
 const AROUND_BYTES = 64;
 const CHUNK = /\/ledger_(\d+)(-\d+)?(\.committed)?$/;
 /** The files that have two copies, and how a message names them. */
-const TWINS = [/\bstate\.(copy\.)?json/, /\bnode\.(copy\.)?private\.json/, /\bnode\.(copy\.)?json/];
+const [RECORD, KEYS, NODE] = [/\bstate\.(copy\.)?json/, /\bnode\.(copy\.)?private\.json/, /\bnode\.(copy\.)?json/];
+const TWINS = [RECORD, KEYS, NODE];
+/** A node stops if its disk loses pages or its last chunk more often than this. */
+const LOSSES_MAX = 3;
 
 interface Harm {
-  readonly kind: DamageKind;
   readonly path: string;
-  readonly file: StoredFile;
-  readonly wasLastChunk: boolean;
-  /** The number of the start after which it came. */
-  readonly start: number;
 }
 
 export class Damage {
@@ -57,7 +55,7 @@ export class Damage {
     const size = file.durable.length;
     const at = size - 1 - random.below(Math.min(size, isAtEnd ? random.pick([100, 1_500, 6_000, size]) : size));
     tell(`${machine.name}: ${kind} in ${path} at ${at} of ${size}`);
-    this.#note(machine, kind, path, file);
+    this.#note(machine, path);
     this.#writes.damage(() => {
       const blockBytes = random.pick(BLOCK_BYTES);
       if (kind === "deleted file") machine.disk.lose(path);
@@ -82,25 +80,27 @@ export class Damage {
   judgeFailure(machine: Machine, error: unknown, wasRunning: boolean, isAlone: boolean): void {
     const harms = this.#harms.get(machine) ?? [];
     const message = errorMessage(error);
-    const hits = (twin: RegExp): number => harms.filter(({ path }) => twin.test(basename(path))).length;
-    const blamed = TWINS.find((twin) => twin.test(message) && hits(twin) === 0);
+    const blamed = TWINS.find((twin) => twin.test(message) && this.#hits(machine, twin) === 0);
     if (blamed !== undefined) throw new Violation("true report", `${machine.name} blames an intact file: ${message}`);
+    const recent = harms.filter(({ path }) => /\/ledger\/|\/pages\./.test(path));
     const isExplained =
-      harms.some((harm) => wasRunning || harm.start === machine.starts || stopsStart(machine, harm, isAlone)) ||
-      TWINS.some((twin) => hits(twin) > 1);
+      this.hasLostIdentity(machine) ||
+      (wasRunning && recent.length > LOSSES_MAX) ||
+      (isAlone && (this.hasLostRecord(machine) || harms.some(({ path }) => /\/(ledger|snapshots)\//.test(path))));
     if (!isExplained) throw new Violation("starts", `${machine.name} fails without need: ${message}`);
   }
 
-  /** @throws Violation if a node that has run for a while says nothing of an old damaged entry. */
-  judgeScrub(machine: Machine): void {
-    const { name, node, disk, starts } = machine;
-    if (node?.vitals?.hasScrubFailed !== false) return;
-    const lastHarms = new Map(this.#harms.get(machine)?.map(({ file, start }) => [file, start]));
-    for (const [file, start] of lastHarms) {
-      const [path = ""] = [...disk.names].find(([, named]) => named === file) ?? [];
-      if (start < starts && CHUNK.test(path) && hasDamagedEntry(file))
-        throw new Violation("true report", `${name} does not report the damage of ${path}`);
-    }
+  /** Whether faults have hit both files with its keys, or both with its certificates. */
+  hasLostIdentity(machine: Machine): boolean {
+    return [KEYS, NODE].some((twin) => this.#hits(machine, twin) > 1);
+  }
+
+  hasLostRecord(machine: Machine): boolean {
+    return this.#hits(machine, RECORD) > 1;
+  }
+
+  #hits(machine: Machine, twin: RegExp): number {
+    return (this.#harms.get(machine) ?? []).filter(({ path }) => twin.test(basename(path))).length;
   }
 
   #flip(path: string, file: StoredFile, at: number, bit: number): void {
@@ -118,7 +118,7 @@ export class Damage {
     before.set(file.cached.subarray(at, at + bytes.length));
     file.write(bytes, at);
     file.damage(before, at);
-    this.#note(machine, "misplaced write", path, file);
+    this.#note(machine, path);
     const otherPath = random.chance(0.5) ? this.#anyFile(machine) : undefined;
     tell(
       `${machine.name}: the write of ${bytes.length} bytes to ${path} at ${at} lands in ${otherPath ?? "free room"}`,
@@ -126,32 +126,17 @@ export class Damage {
     if (otherPath === undefined) return;
     const other = machine.disk.file(otherPath);
     other.damage(bytes, random.below(Math.ceil(other.cached.length / 512)) * 512);
-    this.#note(machine, "misplaced write", otherPath, other);
+    this.#note(machine, otherPath);
   }
 
-  #note(machine: Machine, kind: DamageKind, path: string, file: StoredFile): void {
-    const harm = { kind, path, file, start: machine.starts, wasLastChunk: path === lastChunkOf(machine) };
-    this.#harms.set(machine, [...(this.#harms.get(machine) ?? []), harm]);
+  #note(machine: Machine, path: string): void {
+    this.#harms.set(machine, [...(this.#harms.get(machine) ?? []), { path }]);
   }
 
   #anyFile({ disk }: Machine): string | undefined {
     const paths = [...disk.names.keys()].filter((path) => path.startsWith(`${DATA_DIR}/`));
     return paths.length === 0 ? undefined : this.#world.random.pick(paths);
   }
-}
-
-/** A node gets over damage of its last entries, its page file, or one copy of a small file. */
-function stopsStart({ disk }: Machine, { kind, path, file, wasLastChunk }: Harm, isAlone: boolean): boolean {
-  const [now = path] = [...disk.names].find(([, named]) => named === file) ?? [];
-  if (now.includes("/snapshots/")) return true;
-  if (!now.includes("/ledger/")) return false;
-  return isAlone || now.includes(".committed") || kind === "bad sector" || (kind === "deleted file" && !wasLastChunk);
-}
-
-/** The header of a chunk, and the table to which it points, can be made again from its entries. */
-function hasDamagedEntry({ durable, intactBytes }: StoredFile): boolean {
-  if (intactBytes < 8) return false;
-  return intactBytes < (new DataView(durable.buffer, durable.byteOffset).getUint32(0, true) || durable.length);
 }
 
 function lastChunkOf({ disk }: Machine): string | undefined {

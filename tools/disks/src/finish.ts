@@ -1,6 +1,7 @@
 /** Ends the faults of a run, starts all nodes, and checks where the service ends up. */
 import { parseTxId } from "@sealane/wire";
 import { backUpAndRestore } from "./commands.js";
+import { unhealed, unverified } from "./healed.js";
 import type { Machine } from "./machine.js";
 import type { Scene } from "./scene.js";
 import { Violation } from "./violation.js";
@@ -9,7 +10,7 @@ import { Violation } from "./violation.js";
 const FAULTS_END_MS = 6_000;
 const PROGRESS_MS_MAX = 60_000;
 /** A service that may wait for a damaged node is watched for this long. */
-const WAITING_MS = 10_000;
+const WAITING_MS = 20_000;
 const LOOK_MS = 250;
 /** In this time an idle service sends far less than `QUIET_BYTES_MAX`. */
 const QUIET_MS = 3_000;
@@ -55,16 +56,25 @@ export async function finish(scene: Scene): Promise<void> {
       if (!(await until(isRead)) && mustCommit) throw new Violation("progress", `${machine.name} answers no read`);
     }
   }
+  if (commits && isRepairable(scene)) {
+    scene.count(
+      scene.damage.machines.length > 0 ? "services that have repaired themselves" : "services without damage",
+    );
+    if (!(await until(() => unhealed(scene) === undefined))) throw new Violation("repair", unhealed(scene) ?? "");
+    const why = await unverified(world.random.pick(machines));
+    if (why !== undefined) throw new Violation("repair", why);
+  } else if (!(await until(() => unreported(scene) === undefined))) {
+    throw new Violation("true report", unreported(scene) ?? "");
+  }
   await time.sleep(QUIET_MS);
   const { sentBytes } = network;
   await time.sleep(QUIET_MS);
   if (network.sentBytes - sentBytes > QUIET_BYTES_MAX)
     throw new Violation("quiet", `the nodes send ${network.sentBytes - sentBytes} bytes, although nobody writes`);
   writes.checkDisks();
-  writes.checkEntries();
-  for (const machine of machines) scene.damage.judgeScrub(machine);
 
-  const sound = machines.filter((each) => !scene.damage.machines.includes(each) && !scene.backingUp.has(each));
+  const isSound = (machine: Machine): boolean => isRepairable(scene) || !scene.damage.machines.includes(machine);
+  const sound = machines.filter((each) => isSound(each) && !scene.backingUp.has(each));
   if (!mustCommit || sound.length === 0) return;
   const machine = world.random.pick(sound);
   if (!(await backUpAndRestore(scene, machine, writes.kept)))
@@ -72,9 +82,27 @@ export async function finish(scene: Scene): Promise<void> {
 }
 
 /** Crashes alone never need one. Nor does damage, while a majority has ledgers beyond doubt. */
-function needsNoPerson({ machines, damage, torn }: Scene): boolean {
-  const doubted = new Set([...damage.machines, ...torn]);
-  return damage.machines.length === 0 || doubted.size < machines.length / 2;
+function needsNoPerson(scene: Scene): boolean {
+  const { machines, damage, torn } = scene;
+  return isRepairable(scene) || new Set([...damage.machines, ...torn]).size < machines.length / 2;
+}
+
+/** Whether each entry has a good copy, and each node its identity. One may have lost its record. */
+function isRepairable({ machines, damage, writes }: Scene): boolean {
+  const forgetful = machines.filter((machine) => damage.hasLostRecord(machine)).length;
+  const hasIdentities = machines.every((machine) => !damage.hasLostIdentity(machine));
+  return writes.isRepairable && hasIdentities && forgetful < Math.min(2, machines.length);
+}
+
+/** A node that runs must say so if it lacks a committed entry. */
+function unreported({ machines, writes }: Scene): string | undefined {
+  for (const machine of machines) {
+    const { node, name } = machine;
+    if (node?.vitals?.hasScrubFailed !== false) continue;
+    const [lacked] = writes.lackedBy(machine, parseTxId(node.state().committed));
+    if (lacked !== undefined) return `${name} does not report that it lacks entry ${lacked}`;
+  }
+  return undefined;
 }
 
 function committedOn({ node }: Machine): number {

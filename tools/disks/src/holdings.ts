@@ -1,65 +1,124 @@
 /**
- * Says what a disk has intact. It knows where the faults have hit, and reads only the sizes and ids
- * of entries (docs/spec/ledger.md §1.2 and §2). So it shares no code with what it judges.
+ * Says what a disk has intact. It remembers each entry as it was first written, and reads only the
+ * sizes and ids of entries (docs/spec/ledger.md §1.2 and §2). So it shares no code with what it
+ * judges.
  */
-import type { StoredFile } from "./stored-file.js";
+import { SECTOR_BYTES, type StoredFile } from "./stored-file.js";
 
-const CHUNK = /\/(?:ledger|tail)_(\d+)(?:-(\d+))?(\.committed)?(\.aside\.ignored)?$/;
-const SNAPSHOT = /\/snapshot_(\d+)_\d+\.committed/;
+const CHUNK = /\/(?:ledger|tail)_(\d+)(?:-\d+)?(?:\.committed)?((?:\.\d+)?\.aside\.ignored)?$/;
+const OPEN_CHUNK = /\/ledger_(\d+)$/;
+const SNAPSHOT = /\/snapshot_(\d+)_\d+\.committed$/;
 const HEADER_BYTES = 8;
 const SEQNO_AT = 24;
 const VIEW_AT = 32;
-const FRAME_BYTES = 44;
+const SECOND_SEQNO_AT = 45;
+const FRAME_BYTES = 53;
 
 export interface EntryId {
   readonly view: number;
   readonly seqno: number;
 }
 
-export interface IntactEntry extends EntryId {
+export interface Entry extends EntryId {
   readonly bytes: Uint8Array;
+  /** Where it lies in its chunk. */
+  readonly offset: number;
+  /** The entry before it in the log of its first writer. */
+  readonly previous: Entry | undefined;
+}
+
+/** All entries that the nodes of a service have written, also those that were rolled back. */
+export class Entries {
+  readonly #byId = new Map<string, Entry>();
+  readonly #byChunk = new Map<number, Entry[]>();
+  /** Nothing changes the bytes of a file in place. */
+  readonly #found = new WeakMap<Uint8Array, readonly Entry[]>();
+
+  /** @returns a function that must see each write of one disk. */
+  watch(): (path: string, bytes: Uint8Array, at: number) => void {
+    const log = new Map<number, Entry>();
+    return (path, bytes, at) => {
+      const first = Number(OPEN_CHUNK.exec(path)?.[1] ?? 0);
+      const data = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+      for (let start = at === 0 ? HEADER_BYTES : 0; first > 0 && start + FRAME_BYTES <= bytes.length; ) {
+        const end = start + HEADER_BYTES + data.getUint32(start + 2, true);
+        const [seqno, view] = [data.getUint32(start + SEQNO_AT, true), data.getUint32(start + VIEW_AT, true)];
+        if (end > bytes.length || seqno < first || seqno !== data.getUint32(start + SECOND_SEQNO_AT, true)) return;
+        const previous = log.get(seqno - 1) ?? this.#latest(seqno - 1, view);
+        const entry = this.get({ view, seqno }) ?? {
+          view,
+          seqno,
+          bytes: bytes.slice(start, end),
+          offset: at + start,
+          previous,
+        };
+        if (this.get(entry) === undefined) this.#byChunk.set(first, [...(this.#byChunk.get(first) ?? []), entry]);
+        this.#byId.set(`${view}.${seqno}`, entry);
+        log.set(seqno, entry);
+        start = end;
+      }
+    };
+  }
+
+  get({ view, seqno }: EntryId): Entry | undefined {
+    return this.#byId.get(`${view}.${seqno}`);
+  }
+
+  /** The entries up to this one, the newest first. */
+  *history(last: EntryId): Generator<Entry> {
+    for (let entry = this.get(last); entry !== undefined; entry = entry.previous) yield entry;
+  }
+
+  /** The entries that a chunk with this first entry has intact and readable. */
+  inChunk(first: number, { durable, badAt }: StoredFile): readonly Entry[] {
+    const isThere = ({ bytes, offset }: Entry): boolean =>
+      Buffer.compare(bytes, durable.subarray(offset, offset + bytes.length)) === 0;
+    const found = this.#found.get(durable) ?? (this.#byChunk.get(first) ?? []).filter(isThere);
+    this.#found.set(durable, found);
+    const bad = badAt === undefined ? Number.POSITIVE_INFINITY : badAt - (badAt % SECTOR_BYTES);
+    return found.filter(({ bytes, offset }) => offset + bytes.length <= bad || offset >= bad + SECTOR_BYTES);
+  }
+
+  #latest(seqno: number, viewMax: number): Entry | undefined {
+    for (let view = viewMax; view > 0; view--) if (this.get({ view, seqno })) return this.get({ view, seqno });
+    return undefined;
+  }
 }
 
 export class Holdings {
-  /** By their seqnos. After the committed chunks, it has no entry that follows a damaged one. */
-  readonly entries = new Map<number, IntactEntry>();
+  readonly entries = new Set<Entry>();
+  /** Those that are not only in a file that was set aside. */
+  readonly inLedger = new Set<Entry>();
+  readonly #known: Entries;
   #snapshotSeqno = 0;
 
-  /** @param directory - That of a node or of a backup. */
-  constructor(files: ReadonlyMap<string, StoredFile>, directory: string) {
-    const own = [...files].filter(([path]) => path.startsWith(`${directory}/`));
-    for (const [path, file] of own)
-      if (!file.isDamaged) this.#snapshotSeqno = Math.max(this.#snapshotSeqno, Number(SNAPSHOT.exec(path)?.[1] ?? 0));
-    const chunks = own.flatMap(([path, file]) => {
-      const [, first, last, , aside] = CHUNK.exec(path) ?? [];
-      return first === undefined ? [] : [{ first: Number(first), last: Number(last), aside, file }];
-    });
-    /** The entry with which the next chunk of the tail must begin. */
-    let next: number | undefined;
-    for (const { first, last, aside, file } of chunks.sort((a, b) => a.first - b.first)) {
-      const isTail = Number.isNaN(last) && aside === undefined;
-      if (isTail && first !== (next ?? first) && first !== this.#snapshotSeqno + 1) break;
-      const count = this.#read(file, first);
-      if (isTail && file.isDamaged) break;
-      if (aside === undefined) next = isTail ? first + count : last + 1;
+  /** @param disks - Their files count together. @param directory - That of a node or of a backup. */
+  constructor(known: Entries, disks: readonly ReadonlyMap<string, StoredFile>[], directory: string) {
+    this.#known = known;
+    for (const [path, file] of disks.flatMap((files) => [...files])) {
+      if (!path.startsWith(`${directory}/`)) continue;
+      const [snapshot = 0] = SNAPSHOT.exec(path)?.slice(1).map(Number) ?? [];
+      if (snapshot > this.#snapshotSeqno && !file.isDamaged) this.#snapshotSeqno = snapshot;
+      const [, first, aside] = CHUNK.exec(path) ?? [];
+      for (const entry of first === undefined ? [] : known.inChunk(Number(first), file)) {
+        this.entries.add(entry);
+        if (aside === undefined) this.inLedger.add(entry);
+      }
     }
   }
 
-  /** Whether the disk has this committed entry, or a snapshot of a later state. */
-  has({ view, seqno }: EntryId): boolean {
-    return this.entries.get(seqno)?.view === view || seqno <= this.#snapshotSeqno;
+  /** Whether the state after this entry can be built, from the first entry or from a snapshot. */
+  reaches(last: EntryId): boolean {
+    for (const entry of this.#known.history(last)) {
+      if (entry.seqno <= this.#snapshotSeqno) break;
+      if (!this.entries.has(entry)) return false;
+    }
+    return this.#known.get(last) !== undefined;
   }
 
-  /** @returns the number of intact entries. */
-  #read({ durable, intactBytes }: StoredFile, first: number): number {
-    const data = new DataView(durable.buffer, durable.byteOffset, durable.length);
-    let seqno = first;
-    for (let at = HEADER_BYTES; at + FRAME_BYTES <= intactBytes; seqno++) {
-      const end = at + HEADER_BYTES + data.getUint32(at + 2, true);
-      if (end > intactBytes || data.getUint32(at + SEQNO_AT, true) !== seqno) break;
-      this.entries.set(seqno, { seqno, view: data.getUint32(at + VIEW_AT, true), bytes: durable.subarray(at, end) });
-      at = end;
-    }
-    return seqno - first;
+  /** Whether the ledger has this entry, or a snapshot of a later state. */
+  has(id: EntryId): boolean {
+    const entry = this.#known.get(id);
+    return (entry !== undefined && this.inLedger.has(entry)) || id.seqno <= this.#snapshotSeqno;
   }
 }

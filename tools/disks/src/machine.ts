@@ -11,6 +11,7 @@ import {
 } from "@sealane/node/internal";
 import type { SeededRandom } from "@sealane/sim";
 import type { NodeId } from "@sealane/wire";
+import type { Entries } from "./holdings.js";
 import type { Network, Reply } from "./network.js";
 import { blockingDisk, type Caller, localDisk } from "./system-calls.js";
 import { VirtualDisk } from "./virtual-disk.js";
@@ -26,6 +27,7 @@ export interface World extends Pick<Caller, "syncsWrites" | "syncMsMax"> {
   readonly suite: CryptoSuite;
   readonly wrapping: KeyWrapping;
   readonly options: Partial<NodeOptions>;
+  readonly entries: Entries;
   /** Aborts after the run. Node.js keeps a signal with listeners, and so its node, until then. */
   readonly signal: AbortSignal;
   /** Adds a line to the story of the run. */
@@ -41,6 +43,8 @@ export class Machine {
   /** Hears why a node has refused to start, or has stopped by itself. */
   onFailed: (error: unknown, wasRunning: boolean) => void = () => {};
   onEvent: (event: NodeEvent) => void = () => {};
+  /** Hears that the node begins to write a chunk again. */
+  onRepair: () => void = () => {};
   readonly #world: World;
   #process: ProcessClock | undefined;
   /** Programs beside the node, such as a backup. */
@@ -50,6 +54,14 @@ export class Machine {
   constructor(name: string, world: World) {
     this.name = name;
     this.#world = world;
+    const watch = world.entries.watch();
+    this.disk.onWrite = (path, bytes, at, { cached }) => {
+      watch(path, bytes, at);
+      // Only a repair writes a page within a chunk, or the draft of a whole one.
+      const isInPlace =
+        /\/ledger_\d+$/.test(path) && at % 4_096 === 0 && at + bytes.length <= cached.length && bytes.length > 8;
+      if (isInPlace || path.includes("/fetched-")) this.onRepair();
+    };
   }
 
   /** Whether the node runs, or starts. */

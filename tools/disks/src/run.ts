@@ -5,6 +5,7 @@ import { simulatedKeyWrapping, simulatedSuite } from "@sealane/crypto/simulated"
 import { SeededRandom } from "@sealane/sim";
 import { errorMessage } from "@sealane/wire";
 import { finish } from "./finish.js";
+import { Entries } from "./holdings.js";
 import type { World } from "./machine.js";
 import { Network } from "./network.js";
 import { Scene } from "./scene.js";
@@ -41,7 +42,12 @@ export async function run(seed: number): Promise<Run> {
     suite: { ...simulatedSuite(randomBytes), aead, sealingStream, openingStream },
     wrapping: simulatedKeyWrapping(randomBytes),
     // Small limits give a short run several chunks, snapshots and checkpoints.
-    options: { snapshotEvery: random.pick([12, 40, 10_000]), cacheBytes: random.pick([16_384, 65_536, 2 ** 26]) },
+    options: {
+      snapshotEvery: random.pick([12, 40, 10_000]),
+      cacheBytes: random.pick([16_384, 65_536, 2 ** 26]),
+      scrubEveryMs: random.pick([2_000, 8_000]),
+    },
+    entries: new Entries(),
     syncsWrites: random.chance(0.5),
     // With slow syncs, a power cut finds unsynced entries on all nodes at once.
     syncMsMax: random.pick([2, 4, 30]),

@@ -107,10 +107,15 @@ export class Scene {
 
   /** A crash may make a node replay its ledger, but it leaves no file that looks damaged. */
   #judgeEvent(machine: Machine, event: NodeEvent): void {
+    if (event.type === "repaired") this.count("repairs");
     if (this.damage.machines.includes(machine) || this.#hindered.get(machine)?.has("failsToRead")) return;
     const isAlarm =
       (event.type === "rebuilding" && event.why.startsWith("its page")) ||
-      (event.type === "problem" && /^(trust|verify) /.test(event.what)) ||
+      (event.type === "repaired" && !this.torn.has(machine)) ||
+      (event.type === "problem" &&
+        event.why !== undefined &&
+        /^repair /.test(event.what) &&
+        !this.#hindered.has(machine)) ||
       (event.type === "snapshot-skipped" && !event.why.includes("ahead of the ledger"));
     if (isAlarm) throw new Violation("true report", `${machine.name} has no damage, but says ${JSON.stringify(event)}`);
   }

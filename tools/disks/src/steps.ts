@@ -18,6 +18,8 @@ const STEPS: readonly (readonly [Step, number])[] = [
   [cutPowerInWork, 4],
   [tearAll, 1],
   [damage, 4],
+  [damageAll, 1],
+  [cutPowerInRepair, 2],
   [hinder, 1],
   [isolate, 1],
   [outvoteGoodCopy, 1],
@@ -111,6 +113,42 @@ async function tearAll(scene: Scene): Promise<void> {
 
 function damage({ world: { random }, badDisks, damage }: Scene): void {
   if (badDisks.length > 0) damage.inflict(random.pick(badDisks), random.pick(DAMAGE_KINDS));
+}
+
+/** All nodes get damage at once, while they are down or while they run. */
+async function damageAll(scene: Scene): Promise<void> {
+  const { random } = scene.world;
+  const isAtEnd = random.chance(0.5);
+  await comeBack(scene);
+  await write(scene);
+  if (random.chance(0.7)) for (const machine of scene.machines) scene.kill(machine);
+  for (const machine of scene.badDisks) scene.damage.inflict(machine, random.pick(DAMAGE_KINDS), isAtEnd);
+  await comeBack(scene);
+}
+
+/** Power fails, or the process is killed, at one of the steps with which a node writes a chunk. */
+async function cutPowerInRepair(scene: Scene): Promise<void> {
+  const { random, time } = scene.world;
+  if (scene.badDisks.length === 0) return;
+  const machine = random.pick(scene.badDisks);
+  await comeBack(scene);
+  if (random.chance(0.5)) scene.kill(machine);
+  scene.damage.inflict(machine, random.pick(["flipped bit", "zeroed block", "deleted file", "bad sector"]));
+  let changesLeft = 1 + random.below(4);
+  const struck = new Promise<true>((resolve) => {
+    machine.onRepair = () => {
+      machine.disk.onChange = () => --changesLeft === 0 && resolve(true);
+    };
+  });
+  scene.background(scene.start(machine));
+  const isStruck = await time.within(ELECTION_MS, struck);
+  machine.onRepair = () => {};
+  machine.disk.onChange = () => {};
+  if (isStruck === undefined) return;
+  await time.sleep(random.pick([0, 0, 1, 2, 5]));
+  scene.count("crashes in a repair");
+  if (random.chance(0.7)) scene.cutPower([machine]);
+  else scene.kill(machine);
 }
 
 function hinder(scene: Scene): void {

@@ -11,6 +11,8 @@ export type Rule =
   | "true report"
   /** The service commits and all nodes catch up, unless it must wait for a damaged node. */
   | "progress"
+  /** While each entry has one good copy, all nodes end with the same files, which verify. */
+  | "repair"
   /** No damaged entry leaves a node, and no refusal leads to an endless resend. */
   | "quiet";
 

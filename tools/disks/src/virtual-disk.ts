@@ -23,6 +23,8 @@ export class VirtualDisk {
   failsToRead = false;
   /** Hears of each change, after its effect and before its caller learns of its end. */
   onChange: () => void = () => {};
+  /** Hears what a program wants to write, before it happens. */
+  onWrite: (path: string, bytes: Uint8Array, at: number, file: StoredFile) => void = () => {};
   /** Takes the next write of a file. Afterwards it is undefined again. */
   misplace: ((path: string, file: StoredFile, bytes: Uint8Array, at: number) => void) | undefined;
   readonly directories = new Set<string>(["/"]);
@@ -88,6 +90,7 @@ export class VirtualDisk {
 
   /** A full disk takes the bytes up to the end of the file's last block. */
   write(path: string, file: StoredFile, bytes: Uint8Array, at: number, nowMs: number): void {
+    this.onWrite(path, bytes, at, file);
     const roomBytes = this.isFull ? Math.ceil(file.cached.length / 4_096) * 4_096 - at : bytes.length;
     const taken = bytes.subarray(0, Math.max(0, roomBytes));
     const { misplace } = this;

@@ -1,8 +1,8 @@
 /**
  * Makes writes, and follows each confirmed one. A write is excused from the moment at which a fault
- * has damaged its last intact copy. Every other write must stay.
+ * has damaged the last intact copy of an entry that its state needs. Every other write must stay.
  */
-import { equalBytes, formatTxId, parseTxId, type TxId } from "@sealane/wire";
+import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
 import { Holdings } from "./holdings.js";
 import { DATA_DIR, type Machine, type World } from "./machine.js";
 import { ask, txIdIn } from "./service.js";
@@ -30,6 +30,7 @@ export class Writes {
   readonly #machines: readonly Machine[];
   #lastNumber = 0;
   #hasDamage = false;
+  #hasLostEntry = false;
 
   constructor(world: World, machines: readonly Machine[]) {
     this.#world = world;
@@ -54,38 +55,48 @@ export class Writes {
     const answer = await ask(this.#world, machine, "POST", "/records", { records });
     if (answer === undefined || answer.status >= 300) return false;
     const ids = { id: txIdIn(answer), signature: parseTxId(node.state().committed) };
-    const storedBy = this.#machines.filter((each) => holds(holdingsOf(each), ids));
+    const storedBy = this.#machines.filter((each) => holds(this.#holdings([each]), ids));
     if (!this.#hasDamage && storedBy.length <= this.#machines.length / 2)
       throw new Violation("no loss", `${formatTxId(ids.id)} was confirmed, but no majority has it on its disk`);
-    this.confirmed.push({ key, sharedKey, value, ...ids, storedBy, isExcused: storedBy.length === 0 });
+    this.confirmed.push({
+      key,
+      sharedKey,
+      value,
+      ...ids,
+      storedBy,
+      isExcused: !this.#holdings().reaches(ids.signature),
+    });
     return true;
+  }
+
+  /** Whether no fault has hit the last good copy of any entry. */
+  get isRepairable(): boolean {
+    return !this.#hasLostEntry;
   }
 
   /** Every fault that changes stored bytes must happen within this call. */
   damage(harm: () => void): void {
-    const goneBefore = this.#onNoDisk();
+    const before = this.#holdings();
     harm();
     this.#hasDamage = true;
-    for (const write of this.#onNoDisk()) write.isExcused = !goneBefore.includes(write);
+    const after = this.#holdings();
+    this.#hasLostEntry ||= [...before.entries].some((entry) => !after.entries.has(entry));
+    for (const write of this.kept) write.isExcused = before.reaches(write.signature) && !after.reaches(write.signature);
   }
 
   /** The nodes themselves must never destroy the last good copy. */
   checkDisks(): void {
-    const [gone] = this.#onNoDisk();
+    const all = this.#holdings();
+    const gone = this.kept.find(({ signature }) => !all.reaches(signature));
     if (gone !== undefined) throw new Violation("no loss", `no disk has the write ${formatTxId(gone.id)} any more`);
   }
 
-  /** Entries with the same id have the same bytes on all disks. */
-  checkEntries(): void {
-    const seen = new Map<string, Uint8Array>();
-    for (const machine of this.#machines) {
-      for (const { view, seqno, bytes } of holdingsOf(machine).entries.values()) {
-        const id = `${view}.${seqno}`;
-        if (!equalBytes(seen.get(id) ?? bytes, bytes))
-          throw new Violation("same data", `${machine.name} has stored other bytes for the entry ${id}`);
-        seen.set(id, bytes);
-      }
-    }
+  /** The committed entries that the ledger of a machine should have, and has not. */
+  lackedBy(machine: Machine, committed: TxId): readonly number[] {
+    const { inLedger } = this.#holdings([machine]);
+    const first = Math.min(...[...inLedger].map(({ seqno }) => seqno));
+    const history = [...this.#world.entries.history(committed)];
+    return history.filter((entry) => entry.seqno >= first && !inLedger.has(entry)).map(({ seqno }) => seqno);
   }
 
   /**
@@ -109,16 +120,12 @@ export class Writes {
     return own?.status === 200 && shared?.status === 200;
   }
 
-  #onNoDisk(): readonly Write[] {
-    const all = this.#machines.map(holdingsOf);
-    return this.kept.filter((write) => !all.some((holdings) => holds(holdings, write)));
+  #holdings(machines = this.#machines): Holdings {
+    const disks = machines.map(({ disk }) => disk.durableNames);
+    return new Holdings(this.#world.entries, disks, DATA_DIR);
   }
 }
 
 export function holds(holdings: Holdings, { id, signature }: Pick<Write, "id" | "signature">): boolean {
   return holdings.has(id) && holdings.has(signature);
-}
-
-function holdingsOf({ disk }: Machine): Holdings {
-  return new Holdings(disk.durableNames, DATA_DIR);
 }

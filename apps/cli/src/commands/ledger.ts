@@ -60,6 +60,21 @@ export function addLedger(program: Command, io: Io): void {
     .option("--service-cert <file>", "check that the snapshot belongs to the service with this certificate (PEM)")
     .action(onDemand(io, async () => (await import("../ledger/archive.js")).archive));
 
+  addCommand(ledger, "repair", {
+    summary: "check all files now, and repair them from a backup",
+    description:
+      "Check every file of a node or a folder, and repair what is damaged or missing. Good entries come from the backup, and from the " +
+      "other nodes. The node may run meanwhile. The exit code is 1 unless all files are whole afterwards.",
+    example: "ledger repair ./node0 --from /mnt/backup",
+  })
+    .argument("<dir>", "the directory of a node, or the folder of an embedded ledger")
+    .option(
+      "--from <dir>",
+      "a backup, a folder of old ledger files, or s3://BUCKET/PREFIX; repeat it for each place",
+      paths,
+    )
+    .action(onDemand(io, async () => (await import("../ledger/repair.js")).repair));
+
   addCommand(ledger, "recover-secrets", {
     summary: "recover the ledger secrets with members' keys",
     description:

@@ -51,8 +51,7 @@ export async function archive(
   });
   for (const line of lines(done, target, dryRun)) if (!(await io.printLine(line))) break;
   if (done.damage === undefined) return;
-  const advice =
-    "Put a good copy from a backup or another node in its place. Then `sealane ledger verify` checks the older files";
+  const advice = "Run `sealane ledger repair`, which also checks the older files";
   throw new CliError(`the files ${dryRun ? "would move" : "have moved"}, but ${done.damage}. ${advice}`);
 }
 

@@ -20,7 +20,7 @@ import { serialisedLeaf } from "../tree/merkle-tree.js";
 import { type LedgerFile, WindowReader } from "./ledger-source.js";
 
 /** Disks write at least one sector as a whole. */
-const SECTOR_BYTES = 512;
+export const SECTOR_BYTES = 512;
 /** A public value may be full of false frames, so a search reads only short ones on their word. */
 const LONE_BYTES_MAX = 65_536;
 const NO_ENTRY: TxId = { view: view(0), seqno: seqno(0) };

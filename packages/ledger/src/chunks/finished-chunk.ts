@@ -11,8 +11,8 @@ import type { LedgerFile } from "./ledger-source.js";
 /** The most positions that one read takes from the table. */
 const ENTRIES_MAX = 16_384;
 /** A check lets other work run after this many entries, or bytes. Both take about a millisecond. */
-const BURST_ENTRIES = 128;
-const BURST_BYTES = 256 * 1024;
+export const BURST_ENTRIES = 128;
+export const BURST_BYTES = 256 * 1024;
 
 export interface FinishedChunk {
   /** Without a folder, such as `ledger_1-20.committed`. */

@@ -4,8 +4,15 @@
  */
 import { equalBytes } from "@sealane/wire";
 import { assert } from "../errors.js";
-import { POSITION_BYTES } from "../limits.js";
+import { CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
 import type { LedgerFile } from "./ledger-source.js";
+
+/** The first bytes of a chunk file. The offset is 0 in an open chunk. */
+export function encodeHeader(tableOffset: number): Uint8Array {
+  const bytes = new Uint8Array(CHUNK_HEADER_BYTES);
+  new DataView(bytes.buffer).setBigUint64(0, BigInt(tableOffset), true);
+  return bytes;
+}
 
 export class Positions {
   readonly #offsets: number[] = [];

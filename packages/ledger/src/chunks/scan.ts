@@ -62,6 +62,8 @@ export interface ScanOptions {
   readonly checkedFrom?: number;
   /** Give this if `isIntact` decrypts. The scan then also checks the bits that no tag covers. */
   readonly suite?: CryptoSuite | undefined;
+  /** A missing file before or within the tail is a hole, and no error. */
+  readonly takesGap?: boolean;
 }
 
 /** The intact entries at the start of a chunk. */
@@ -94,7 +96,8 @@ export interface ScannedTail {
 
 /**
  * @param tail - In order. It may be empty.
- * @param before - The last entry before the tail. It counts only if the tail is empty.
+ * @param before - The last entry before the tail. It counts only if the tail is empty, or with
+ * `takesGap`.
  * @throws {LedgerError} `corrupt` if a file does not follow the one before it.
  */
 export async function scanTail(tail: readonly ChunkFile[], before: number, options: ScanOptions): Promise<ScannedTail> {
@@ -102,7 +105,9 @@ export async function scanTail(tail: readonly ChunkFile[], before: number, optio
   let after = before;
   for (const [index, chunk] of tail.entries()) {
     const previous = chunks.at(-1);
-    if (previous !== undefined && chunk.first !== after + 1) throw notFollowing(chunk, previous.name, after);
+    const lastMissing = chunk.first - 1;
+    if (options.takesGap && lastMissing > after) return { chunks, end: missingAfter(after, lastMissing, options) };
+    if (previous !== undefined && lastMissing !== after) throw notFollowing(chunk, previous.name, after);
     const scanned = await scanChunk(chunk, options);
     chunks.push(scanned);
     after = chunk.first + scanned.positions.count - 1;
@@ -110,9 +115,12 @@ export async function scanTail(tail: readonly ChunkFile[], before: number, optio
       scanned.end === scanned.tableOffset && (await scanned.positions.isTableOf(chunk.file, scanned.end));
     if (!isFinished) return { chunks, end: await judge(scanned, tail.slice(index + 1), options) };
   }
-  if (options.durable <= after) return { chunks, end: { type: "whole" } };
-  const through = { view: view(0), seqno: seqno(options.durable) };
-  return { chunks, end: { type: "hole", file: openChunkName(after + 1), after, through } };
+  return { chunks, end: options.durable <= after ? { type: "whole" } : missingAfter(after, 0, options) };
+}
+
+function missingAfter(after: number, lastMissing: number, { durable }: ScanOptions): Hole {
+  const through = { view: view(0), seqno: seqno(Math.max(lastMissing, durable)) };
+  return { type: "hole", file: openChunkName(after + 1), after, through };
 }
 
 /** Whether confirmed writes may be in the part of the ledger that cannot be read. */
@@ -127,7 +135,7 @@ export function describeHole({ file, after, through }: Hole): string {
 }
 
 export function notFollowing({ name, first }: ChunkName, previous: string, last: number): LedgerError {
-  const missing = `. The file with the entries ${last + 1} to ${first - 1} is missing, so copy it from another node or a backup`;
+  const missing = `. The file with the entries ${last + 1} to ${first - 1} is missing. \`sealane ledger repair\` fetches it from another node or a backup`;
   const what = `${name} does not follow ${previous}, which ends with entry ${last}`;
   return new LedgerError("corrupt", what + (first > last + 1 ? missing : ""));
 }

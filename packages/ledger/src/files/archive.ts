@@ -10,9 +10,8 @@
  * them there.
  */
 
-import { join } from "node:path";
 import type { CryptoSuite } from "@sealane/crypto";
-import { errorMessage, type Seqno } from "@sealane/wire";
+import type { Seqno } from "@sealane/wire";
 import { isNoRoom } from "@sealane/wire/internal";
 import { entriesFrom } from "../chunks/chunk-walk.js";
 import { holding, type LedgerSource } from "../chunks/ledger-source.js";
@@ -21,10 +20,9 @@ import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { type ChunkName, parseChunkNames } from "../names.js";
 import { SnapshotAudit } from "../verify/snapshot-audit.js";
-import { damageIn, markUnchecked, uncheckedIn } from "./archive-check.js";
+import { damageIn } from "./archive-check.js";
 import { noteArchive, readArchiveNote } from "./archive-note.js";
 import { type ArchivePaths, checkTarget } from "./archive-target.js";
-import { noteDamage } from "./damage-note.js";
 import type { Disk } from "./disk.js";
 import { guarded, unless } from "./disk.js";
 import { ledgerDirectory, snapshotDirectory } from "./ledger-directory.js";
@@ -63,7 +61,7 @@ export interface Archived {
   readonly snapshot: { readonly name: string; readonly seqno: number };
   /**
    * Why these files did not pass their check. They move all the same, because the disk may be full.
-   * Each call also checks the files of earlier calls that have not passed yet.
+   * The scrub of their node repairs them there.
    */
   readonly damage?: string;
 }
@@ -106,23 +104,12 @@ export async function archiveBelow(directory: string, target: string, options: A
     };
     const { dryRun = false } = options;
     let old = await listOld();
-    const { folders } = await readArchiveNote(directory, disk);
+    await readArchiveNote(directory, disk); // A damaged note would stop the run half way.
     if (!dryRun) await disk.makeDirectory(target);
     if (!dryRun && old.length > 0) old = await moveAll(disk, paths, first - 1, listOld);
-    const unchecked = await uncheckedIn(disk, [...folders, target], old[0]?.first ?? first, first);
-    const own = old.map((chunk) => ({ ...chunk, folder: dryRun ? directory : target }));
-    let damage = await damageIn(options.suite, { disk, chunks: [...unchecked.chunks, ...own] }, ledger);
-    if (!dryRun) {
-      if (damage === undefined) await unchecked.removeMarks();
-      else damage += await noteDamage(disk, join(directory, "..")).then(() => "", notNoted);
-    }
+    const damage = await damageIn(options.suite, { disk, folder: dryRun ? directory : target, chunks: old }, ledger);
     return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot, ...(damage && { damage }) };
   });
-}
-
-/** A note that cannot be written must not hide the damage from the caller. */
-function notNoted(error: unknown): string {
-  return `. A node there still counts as whole, because its file "damaged" cannot be written: ${errorMessage(error)}`;
 }
 
 async function moveAll(
@@ -138,7 +125,6 @@ async function moveAll(
   // The node may have fetched an earlier chunk meanwhile. Once the note exists, the node adds no
   // further chunk to this directory.
   const old = await listOld();
-  if (old[0] !== undefined) await markUnchecked(disk, target, old[0].first, last);
   for (const { name } of old) {
     await move(disk, ledger, target, name);
     isNoted ||= await noteIfRoom();

@@ -4,7 +4,7 @@
  */
 
 import { tableOffsetOf } from "../chunks/chunk-cursor.js";
-import { Positions } from "../chunks/positions.js";
+import { encodeHeader, Positions } from "../chunks/positions.js";
 import { assert, LedgerError } from "../errors.js";
 import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
 import { type ChunkName, committedChunkName, openChunkName } from "../names.js";
@@ -22,6 +22,8 @@ export const UNMEASURED = -1;
 export class Chunk {
   readonly #context: ChunkContext;
   readonly first: number;
+  /** It stands for committed entries whose files were lost. */
+  isMissing = false;
   #name: string;
   #last: number;
   /**
@@ -58,6 +60,13 @@ export class Chunk {
     this.#end = state.end;
     this.#committed = state.committed;
     this.#positions = state.positions;
+  }
+
+  static missing(context: ChunkContext, first: number, last: number): Chunk {
+    const name = committedChunkName(first, last);
+    const chunk = new Chunk(context, { first, last, name, end: UNMEASURED, committed: true });
+    chunk.isMissing = true;
+    return chunk;
   }
 
   /** Creates the file of a new chunk. The first `write` begins with the chunk's header. */
@@ -313,12 +322,6 @@ const PIECE_BYTES = 1024 * 1024;
 
 /** The most offsets to read at a time. */
 const READ_ENTRIES_MAX = 16_384;
-
-function encodeHeader(tableOffset: number): Uint8Array {
-  const bytes = new Uint8Array(CHUNK_HEADER_BYTES);
-  new DataView(bytes.buffer).setBigUint64(0, BigInt(tableOffset), true);
-  return bytes;
-}
 
 /** Joins two parts of the same memory if they are adjacent. */
 function join(a: Uint8Array, b: Uint8Array): Uint8Array | undefined {

@@ -119,9 +119,30 @@ export class FileLedger implements LedgerStorage {
   prepend({ name, first, last, file }: FinishedChunk): void {
     this.#checkUsable();
     if (last + 1 !== this.#firstSeqno) throw new RangeError(`${name} does not end before entry ${this.#firstSeqno}`);
-    const end = file.size - (last - first + 1) * POSITION_BYTES;
-    this.#chunks.unshift(new Chunk(this.#context, { name, first, last, end, committed: true }));
-    this.#firstSeqno = first;
+    this.adopt({ name, first, last, size: file.size });
+  }
+
+  /**
+   * @internal Takes in a committed chunk that a repair has written. It replaces a damaged one, fills
+   * a part of a hole, or ends just before the first entry.
+   */
+  adopt({ name, first, last, size }: Omit<FinishedChunk, "file"> & { readonly size: number }): void {
+    const end = size - (last - first + 1) * POSITION_BYTES;
+    const chunk = new Chunk(this.#context, { name, first, last, end, committed: true });
+    const old = this.#chunkOf(last);
+    if (last + 1 === this.#firstSeqno) {
+      this.#chunks.unshift(chunk);
+      this.#firstSeqno = first;
+    } else if (old?.committed === true && old.first <= first) {
+      const hole = (from: number, to: number): Chunk[] => (from > to ? [] : [Chunk.missing(this.#context, from, to)]);
+      this.#chunks.splice(
+        this.#chunks.indexOf(old),
+        1,
+        ...hole(old.first, first - 1),
+        chunk,
+        ...hole(last + 1, old.last),
+      );
+    }
   }
 
   /** @internal The name of the file with this entry. */
@@ -141,19 +162,23 @@ export class FileLedger implements LedgerStorage {
    */
   filesAfter(at: number): { readonly path: string; readonly bytes: number; readonly finished: boolean }[] {
     const first = Math.min(this.#chunks.findLastIndex(({ last }) => last <= at) + 1, this.#chunks.length - 1);
-    return this.#chunks.slice(first).map(({ path, bytes, finished }) => ({ path, bytes, finished }));
+    const present = this.#chunks.slice(first).filter(({ isMissing }) => !isMissing);
+    return present.map(({ path, bytes, finished }) => ({ path, bytes, finished }));
   }
 
   /** Notices the chunks that `archiveBelow` has moved, so that `firstSeqno` is true again. */
   async forgetArchived(): Promise<void> {
     for (let [chunk] = this.#chunks; chunk?.committed === true; [chunk] = this.#chunks) {
-      const { first, path } = chunk;
+      const [, next] = this.#chunks;
+      if (next === undefined) return; // The last chunk is never archived.
       try {
-        return await withFile(this.#context.disk, path, async () => {});
+        return await withFile(this.#context.disk, chunk.path, async () => {});
       } catch (cause) {
         if (errorCode(cause) !== "ENOENT") throw cause;
-        // A read may have noticed it meanwhile.
-        if (chunk === this.#chunks[0] && !this.#wasArchived(first, cause)) return;
+        // Another call may have noticed it meanwhile.
+        if (chunk !== this.#chunks[0]) continue;
+        this.#chunks.shift();
+        this.#firstSeqno = chunk.last + 1;
       }
     }
   }
@@ -215,7 +240,7 @@ export class FileLedger implements LedgerStorage {
     return this.#read(from, to, bytesMax, true);
   }
 
-  /** @internal Reads entries only to check them. The storage stays usable if the disk fails. */
+  /** @internal Like `read`, but the storage stays usable if the disk refuses. */
   probe(from: Seqno, to: Seqno, bytesMax: number): Promise<Uint8Array[]> {
     return this.#read(from, to, bytesMax, false);
   }
@@ -246,7 +271,11 @@ export class FileLedger implements LedgerStorage {
         // A file was cut or renamed during the read, so read again.
         if (changes !== this.#changes) continue;
         if (cause instanceof LedgerError) throw cause;
-        if (from < this.#firstSeqno || this.#wasArchived(from, cause)) continue;
+        const isGone = errorCode(cause) === "ENOENT" && this.#chunkOf(from)?.committed !== false;
+        if (isGone) await this.forgetArchived();
+        if (from < this.#firstSeqno) continue;
+        if (isGone)
+          throw new LedgerError("corrupt", `the file with entry ${from}, or the next one, is missing`, { cause });
         if (!isNeeded) throw storageError("the disk refuses it", cause);
         this.#fault ??= storageError("the storage failed", cause);
         throw this.#fault;
@@ -397,21 +426,6 @@ export class FileLedger implements LedgerStorage {
       }
     }
     return entries;
-  }
-
-  /**
-   * Whether a read failed because `archiveBelow` has moved the chunk. If so, this method forgets
-   * the chunk and all before it, because `archiveBelow` moves the oldest chunks first. Later reads
-   * of their entries fail with `not-found`.
-   */
-  #wasArchived(from: number, cause: unknown): boolean {
-    if (errorCode(cause) !== "ENOENT") return false;
-    const moved = this.#chunks.findIndex((chunk) => chunk.committed && chunk.last >= from);
-    const next = this.#chunks[moved + 1];
-    if (moved < 0 || next === undefined) return false; // the last chunk is never archived
-    this.#chunks.splice(0, moved + 1);
-    this.#firstSeqno = next.first;
-    return true;
   }
 
   /** Uses binary search, because a long ledger has thousands of chunks. */

@@ -7,6 +7,7 @@ import { type Seqno, seqno } from "@sealane/wire";
 import { tableOffsetOf } from "../chunks/chunk-cursor.js";
 import type { ChunkFile } from "../chunks/chunk-walk.js";
 import { vouchedBy } from "../chunks/damage-signs.js";
+import { aroundBadSectors } from "../chunks/salvage.js";
 import {
   describeHole,
   type LedgerEnd,
@@ -16,7 +17,8 @@ import {
   scanTail,
 } from "../chunks/scan.js";
 import { LedgerError } from "../errors.js";
-import { type ChunkName, parseChunkNames } from "../names.js";
+import { POSITION_BYTES } from "../limits.js";
+import { asideName, type ChunkName, freeIgnoredName, parseChunkNames } from "../names.js";
 import { Chunk, type ChunkContext, lastInFinished, UNMEASURED } from "./chunk.js";
 import { type Disk, guarded, withFile } from "./disk.js";
 import { FileLedger, QUEUE_BYTES_MAX_DEFAULT } from "./file-ledger.js";
@@ -24,8 +26,6 @@ import { ledgerFile } from "./ledger-file.js";
 import { planRepair } from "./repair.js";
 
 const OPEN = "open the ledger";
-/** The newest files are always opened, because a copy that was cut short ends among them. */
-const OPENED_MIN = 16;
 
 export interface OpenLedgerOptions {
   /**
@@ -46,10 +46,7 @@ export interface OpenLedgerOptions {
    * starts with entry 1.
    */
   readonly snapshot?: Seqno;
-  /**
-   * @internal The caller needs no entry before this one now. So older committed chunks are known by
-   * their names until somebody reads them, because a long ledger has thousands.
-   */
+  /** @internal The caller needs no entry before this one now. */
   readonly neededFrom?: number | undefined;
   /** How many bytes may wait to be written. Default 64 MiB. */
   readonly queueBytesMax?: number;
@@ -95,6 +92,21 @@ export interface ScanLedgerOptions extends OpenLedgerOptions {
    * With `checksAll`, it also judges the tail before `neededFrom`.
    */
   readonly takesHole?: { readonly suite: CryptoSuite; readonly checksAll?: boolean } | undefined;
+  /**
+   * For a caller that repairs older chunks later. The ledger opens although they are damaged or
+   * missing, and only a read fails. It needs `takesHole`.
+   */
+  readonly takesDamage?: TakenDamage | undefined;
+}
+
+interface TakenDamage {
+  /** The entries up to this one are committed. A later missing file is a hole in the tail. */
+  readonly committed: number;
+  /**
+   * Give this if other nodes will send again what the repair removes. Then the kept files are aside,
+   * and a bad sector counts as damage. It is the argument of `aroundBadSectors`.
+   */
+  readonly onRefused?: (() => Promise<void>) | undefined;
 }
 
 export interface ScannedLedger extends FoundLedger {
@@ -152,7 +164,8 @@ export async function scanLedger(disk: Disk, directory: string, options: ScanLed
   const { queueBytesMax = QUEUE_BYTES_MAX_DEFAULT, tailBytesMax } = options;
   const context: ChunkContext = { disk, directory, stats: { syncs: 0, writes: 0, directorySyncs: 0 } };
   const { older, tail, scanned } = await guarded(OPEN, () => findChunks(context, options));
-  const repair = planRepair(context, tail, scanned, takesHole !== undefined);
+  const keptName = options.takesDamage?.onRefused === undefined ? freeIgnoredName : asideName;
+  const repair = planRepair(context, tail, scanned, takesHole && keptName);
   const chunks = [...older, ...repair.chunks];
   const storageOf = (): FileLedger => {
     const storage = new FileLedger(context, [...chunks], queueBytesMax, tailBytesMax);
@@ -211,7 +224,7 @@ async function* readFrom(storage: FileLedger, from: Seqno, last: Seqno): AsyncGe
 /** Checks the chunks before the tail by their names and sizes, and scans the tail. */
 async function findChunks(
   context: ChunkContext,
-  { durable = seqno(0), isIntact = () => true, snapshot, neededFrom = 0, takesHole }: ScanLedgerOptions,
+  { durable = seqno(0), isIntact = () => true, snapshot, neededFrom = 0, takesHole, takesDamage }: ScanLedgerOptions,
 ): Promise<{ readonly older: Chunk[]; readonly tail: ChunkFile[]; readonly scanned: ScannedTail }> {
   const { disk, directory } = context;
   const names = parseChunkNames(await disk.list(directory));
@@ -224,28 +237,45 @@ async function findChunks(
   const older: Chunk[] = [];
   for (const [index, name] of names.slice(0, tailStart + 1).entries()) {
     const previous = older.at(-1);
-    if (previous !== undefined && (name.first !== previous.last + 1 || (name.committed && !previous.committed)))
+    if (takesDamage !== undefined && previous?.committed && name.first > previous.last + 1) {
+      if (name.committed || name.first - 1 <= takesDamage.committed)
+        older.push(Chunk.missing(context, previous.last + 1, name.first - 1));
+      else if (index < tailStart) throw notFollowing(name, previous.name, previous.last);
+    } else if (previous !== undefined && (name.first !== previous.last + 1 || (name.committed && !previous.committed)))
       throw notFollowing(name, previous.name, previous.last);
     if (index === tailStart) break;
-    const { last = neededFrom, committed } = name;
-    const isUnread = committed && last < neededFrom && index < names.length - OPENED_MIN;
-    older.push(isUnread ? new Chunk(context, { ...name, last, end: UNMEASURED }) : await openFinished(context, name));
+    const { last = 0, committed } = name;
+    if (!committed || takesDamage === undefined) older.push(await openFinished(context, name));
+    // A long ledger has thousands of chunks, which are known by their names until they are read.
+    else if (index < tailStart - 1) older.push(new Chunk(context, { ...name, last, end: UNMEASURED }));
+    else older.push(await openBySize(context, { ...name, last }));
   }
   const tail: ChunkFile[] = [];
-  for (const name of names.slice(tailStart))
-    tail.push({ ...name, file: await ledgerFile(disk, `${directory}/${name.name}`, name.name) });
+  for (const name of names.slice(tailStart)) {
+    const file = await ledgerFile(disk, `${directory}/${name.name}`, name.name);
+    tail.push({ ...name, file: takesDamage?.onRefused ? aroundBadSectors(file, takesDamage.onRefused) : file });
+  }
+  const before = older.at(-1)?.last ?? (tail[0] === undefined ? (snapshot ?? 0) : tail[0].first - 1);
   const scan = (from: number): Promise<ScannedTail> =>
-    scanTail(tail, older.at(-1)?.last ?? snapshot ?? 0, {
+    scanTail(tail, before, {
       durable,
       isIntact,
       checkedFrom: from,
       suite: takesHole?.suite,
+      takesGap: takesDamage !== undefined,
     });
   const checkedFrom = takesHole?.checksAll ? 0 : neededFrom;
   const scanned = await scan(takesHole === undefined ? durable + 1 : checkedFrom);
   // The damage may begin earlier than it shows, in the length of an entry that nobody has checked.
   const isRepeated = takesHole !== undefined && checkedFrom > 0 && scanned.end.type !== "whole";
   return { older, tail, scanned: isRepeated ? await scan(0) : scanned };
+}
+
+/** The newest committed chunk may become the last file, whose size the caller watches. */
+async function openBySize(context: ChunkContext, name: ChunkName & { readonly last: number }): Promise<Chunk> {
+  const { size } = await ledgerFile(context.disk, `${context.directory}/${name.name}`, name.name);
+  const end = size - (name.last - name.first + 1) * POSITION_BYTES;
+  return new Chunk(context, { ...name, last: lastInFinished(name, end, size), end });
 }
 
 function openFinished(context: ChunkContext, name: ChunkName): Promise<Chunk> {

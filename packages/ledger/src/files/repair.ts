@@ -1,7 +1,7 @@
 /** Cuts a ledger where the scan says that its intact entries end (docs/spec/ledger.md §1.8). */
 import type { ChunkFile } from "../chunks/chunk-walk.js";
 import { mayLackEntries, type ScannedTail } from "../chunks/scan.js";
-import { freeIgnoredName, ignoredName } from "../names.js";
+import { ignoredName } from "../names.js";
 import { Chunk, type ChunkContext } from "./chunk.js";
 import { piecesOf, replaceFile } from "./replace-file.js";
 
@@ -13,12 +13,12 @@ export interface Repair {
   run(): Promise<string[]>;
 }
 
-/** @param keeps - Keeps every byte that it removes, if confirmed writes may be among them. */
+/** @param keptName - With it, every removed byte is kept if confirmed writes may be among them. */
 export function planRepair(
   context: ChunkContext,
   tail: readonly ChunkFile[],
   scan: ScannedTail,
-  keeps: boolean,
+  keptName: ((name: string, taken: readonly string[]) => string) | undefined,
 ): Repair {
   const { disk, directory } = context;
   const staying = scan.chunks.filter(({ positions }) => positions.count > 0);
@@ -29,10 +29,10 @@ export function planRepair(
     const isOpen = each === torn || each.tableOffset === 0;
     return new Chunk(context, { ...state, last: each.first + positions.count - 1, ...(isOpen && { positions }) });
   });
-  const isKept = keeps && mayLackEntries(scan.end);
+  const isKept = keptName !== undefined && mayLackEntries(scan.end);
 
   const freePath = async (name: string): Promise<string> =>
-    `${directory}/${freeIgnoredName(name, await disk.list(directory))}`;
+    `${directory}/${keptName?.(name, await disk.list(directory))}`;
 
   async function run(): Promise<string[]> {
     const kept: string[] = [];

@@ -5,18 +5,20 @@
 
 import { warningsOf } from "@sealane/attestation/policy";
 import { LostPageError } from "@sealane/kv/internal";
-import { type NodeId, seqno, view } from "@sealane/wire";
+import { type NodeId, parseTxId, seqno, view } from "@sealane/wire";
 import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
 import { FaultError, unlessThrown } from "../base/errors.js";
 import type { Vitals } from "../base/vitals.js";
 import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
+import type { FileEndpoint } from "./api/api-server.js";
 import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
-import { lacksDescriptors } from "./directory/pace.js";
+import { LostChunkError } from "./directory/own-files.js";
 import { NodePages, PAGES_FILE, unlessLostPage } from "./directory/page-storage.js";
-import { scrub, scrubIndexes } from "./directory/scrub.js";
+import { scrubIndexes } from "./directory/scrub-indexes.js";
+import { survey } from "./directory/survey.js";
 import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
@@ -28,7 +30,7 @@ import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
 import type { NodeKeys } from "./shared/keyring.js";
 import type { Beginning, Site, Starter } from "./start/beginning.js";
 import { resume } from "./start/resume.js";
-import type { WithPeers } from "./with-peers.js";
+import type { SiteWithPeers, WithPeers } from "./with-peers.js";
 
 /**
  * A trusted node that does not take part after this many `patienceMs` asks whether the service
@@ -36,23 +38,22 @@ import type { WithPeers } from "./with-peers.js";
  */
 const JOINING_PATIENCES = 3;
 
-/** A disk that loses pages more often than this within an hour stops the node. */
+/** A disk that loses pages or its last chunk more often than this within an hour stops the node. */
 const REBUILDS_MAX = 3;
 const HOUR_MS = 3_600_000;
 
-interface Setup extends Omit<Site, "record" | "signal" | "pages"> {
-  /** Missing in an embedded ledger. */
-  readonly peers?: WithPeers;
-}
+type Setup = Omit<SiteWithPeers, "record" | "signal" | "pages" | "readRepaired">;
 
 export class LocalNode implements RunningNode {
   readonly #ready = new Deferred<void>();
   readonly #retired = new Deferred<void>();
   readonly #closed = new Deferred<void>();
+  /** Resolves when a start waits for other nodes to repair its files. */
+  readonly #waiting = new Deferred<void>();
   readonly #stopping = new AbortController();
   readonly #clock: Clock;
   readonly #startedMs: number;
-  readonly #site: Site & Pick<Setup, "peers">;
+  readonly #site: SiteWithPeers;
   readonly #ports: NodePorts;
   readonly nodeId: NodeId;
   readonly nodeAddress: string;
@@ -65,12 +66,14 @@ export class LocalNode implements RunningNode {
   /** Ends when no start uses the directory. A node that stops keeps the directory until then. */
   #starting: Promise<unknown> = Promise.resolve();
   #host: NodeHost | undefined;
+  /** Sends entries to other nodes while a start repairs the files. */
+  #entries: FileEndpoint | undefined;
   /** The certificate of the service that the node asks to join, PEM. */
   #asked: string | undefined;
   /** Set when the node writes to its directory that it was removed. */
   #notingRetired: Promise<void> | undefined;
   #stop: Promise<void> | undefined;
-  /** The times at which the page file has lost a page, within the last hour. */
+  /** The times at which a page or the last chunk was lost, within the last hour. */
   #lossesMs: number[] = [];
   #hasScrubFailed = false;
   /** The maps whose indexes this node has derived again, because a scrub found them wrong. */
@@ -85,7 +88,22 @@ export class LocalNode implements RunningNode {
       dataDir.attestation === undefined
         ? new NodePages(dataDir, settings.suite, keys.keyPair.privateKey, settings.cacheBytes, problems)
         : undefined;
-    this.#site = { ...setup, record: new NodeRecord(dataDir, ports.whereabouts), pages, signal };
+    const readRepaired: Site["readRepaired"] = async (keyring, lack, read) => {
+      const repairs = setup.peers ?? (await import("./repair/before-start.js"));
+      const nodes = setup.peers?.otherNodes(this.#site, keyring);
+      this.#entries = nodes?.endpoint;
+      try {
+        return await repairs.readRepaired(
+          { site: this.#site, keyring, nodes, onWait: this.#waiting.resolve },
+          lack,
+          read,
+        );
+      } finally {
+        this.#entries = undefined;
+        nodes?.close();
+      }
+    };
+    this.#site = { ...setup, record: new NodeRecord(dataDir, ports.whereabouts), pages, signal, readRepaired };
     this.#ports = ports;
     ({ nodeId: this.nodeId, nodeAddress: this.nodeAddress, apiAddress: this.apiAddress } = ports.whereabouts);
     this.apiUrl = `https://${this.apiAddress}`;
@@ -109,15 +127,18 @@ export class LocalNode implements RunningNode {
     if (settings.signal?.aborted) throw new NodeError("aborted", "The node was stopped before it listened.");
     let node: LocalNode | undefined;
     const host = (): NodeHost | undefined => (node === undefined ? undefined : node.#host);
+    const entries = (): FileEndpoint | undefined => (node === undefined ? undefined : node.#entries);
     const ports = await openPorts({
-      ...apiHandlers(settings, host, () => node?.state(), setup.desk),
+      ...apiHandlers(settings, host, () => node?.state(), setup.desk, entries),
       handleFrame: (frame) => host()?.handleFrame(frame) ?? "unproven",
       handlePeerDown: (peer) => host()?.handle({ type: "peer-down", node: peer }),
     });
     node = new LocalNode(setup, ports);
     try {
       settings.signal?.throwIfAborted(); // Nobody listened while the ports were opened.
-      await node.#keepDirectory(node.#enter(way));
+      const entering = node.#keepDirectory(node.#enter(way));
+      await Promise.race([entering, node.#waiting.promise]);
+      entering.catch(node.#fail);
       return node;
     } catch (cause) {
       const wasStopped = node.#site.signal.aborted;
@@ -147,7 +168,11 @@ export class LocalNode implements RunningNode {
   }
 
   state(): NodeState {
-    if (this.#host === undefined) return pendingState(this.nodeId, this.#clock.nowMs() - this.#startedMs);
+    if (this.#host === undefined)
+      return {
+        ...pendingState(this.nodeId, this.#clock.nowMs() - this.#startedMs),
+        ...(this.#entries && { gap: true }),
+      };
     return this.#stop === undefined ? this.#host.state : { ...this.#host.state, phase: "stopping" };
   }
 
@@ -202,10 +227,18 @@ export class LocalNode implements RunningNode {
     }
   }
 
+  /** Counts a loss. */
+  #isRareLoss(): boolean {
+    this.#lossesMs = [...this.#lossesMs.filter((atMs) => this.#clock.nowMs() - atMs < HOUR_MS), this.#clock.nowMs()];
+    return this.#lossesMs.length <= REBUILDS_MAX;
+  }
+
   /** @throws NodeError `storage-failed` if the disk keeps losing pages. */
   #countLoss(): void {
-    this.#lossesMs = [...this.#lossesMs.filter((atMs) => this.#clock.nowMs() - atMs < HOUR_MS), this.#clock.nowMs()];
-    if (this.#lossesMs.length <= REBUILDS_MAX) return;
+    if (this.#isRareLoss()) {
+      this.#site.dataDir.damage.noteRepair(PAGES_FILE, "its ledger");
+      return;
+    }
     const what = `${PAGES_FILE} in ${this.#site.dataDir.path} is damaged again and again: ${this.#site.pages?.lost}`;
     throw new NodeError(
       "storage-failed",
@@ -226,6 +259,34 @@ export class LocalNode implements RunningNode {
     await this.#enter((site) => resume(site, keyring, staleMap));
   }
 
+  /** Whether a start may get a chunk back that was removed or replaced under the running node. */
+  #mayRepair({ keyring }: NodeHost, error: unknown): error is LostChunkError {
+    const { keys, settings } = this.#site;
+    const hasSource = keyring.nodes.some(({ id }) => id !== keys.id) || (settings.archives ?? []).length > 0;
+    return error instanceof LostChunkError && hasSource && keys.attested === undefined && this.#isRareLoss();
+  }
+
+  /** Like `#rebuild`. @throws the error if more than chunks is gone. */
+  async #repair(host: NodeHost, error: LostChunkError): Promise<void> {
+    const { dataDir, keys } = this.#site;
+    this.#host = undefined;
+    this.#asked = host.serviceCertificate;
+    await host.stop(true).catch(() => {}); // It fails for the same reason.
+    const held = await survey(dataDir).catch(() => undefined);
+    if (held?.type !== "node" || held.keys.id !== keys.id || held.keyring === undefined) throw error;
+    // An older copy of the whole directory has an older vote, and may lack a ledger secret.
+    if (!(await dataDir.hasOwnRecord()) || held.keyring.ledgerSecrets.length < host.keyring.ledgerSecrets.length)
+      throw error;
+    await dataDir.disk.makeDirectory(dataDir.ledgerPath);
+    await this.#enter(async (site) => {
+      const begun = await resume(site, host.keyring);
+      if (begun.state.gap || begun.state.lastSeqno >= parseTxId(host.state.committed).seqno) return begun;
+      // The record of a node that is alone may not show the loss.
+      await begun.ledger.close();
+      throw error;
+    });
+  }
+
   async #takePart(beginning: Beginning): Promise<void> {
     const { settings, dataDir, record, signal } = this.#site;
     try {
@@ -237,13 +298,14 @@ export class LocalNode implements RunningNode {
       throw cause;
     }
     const host: NodeHost = new NodeHost(this.#site, this.#ports, beginning, (error) => {
-      if (this.#site.pages?.lost === undefined || this.#stop !== undefined) this.#fail(error);
-      else this.#keepDirectory(this.#rebuild(host)).catch(this.#fail);
+      if (this.#stop !== undefined) this.#fail(error);
+      else if (this.#site.pages?.lost !== undefined) this.#keepDirectory(this.#rebuild(host)).catch(this.#fail);
+      else if (this.#mayRepair(host, error)) this.#keepDirectory(this.#repair(host, error)).catch(this.#fail);
+      else this.#fail(error);
     });
     this.#host = host;
     void host.ready.promise.then(this.#ready.resolve);
     void host.retired.promise.then(() => this.#noteRetired(host));
-    this.#scrubFiles(beginning, host).catch(this.#fail);
     this.#scrubIndexes(beginning, host).catch(this.#fail);
     const { peers } = this.#site;
     if (peers !== undefined) {
@@ -260,26 +322,8 @@ export class LocalNode implements RunningNode {
     if (type === "resume") peers?.announceAddresses(host, record.whereabouts, settings.otherUrl).catch(this.#fail);
   }
 
-  async #scrubFiles(beginning: Beginning, host: NodeHost): Promise<void> {
-    const { unread, keyring, ledger } = beginning;
-    if (this.#site.dataDir.damage.isKnown) host.handle({ type: "files-damaged", isOfState: false });
-    if (unread === undefined) return;
-    const { settings, dataDir, problems } = this.#site;
-    const files = { suite: settings.suite, dataDir, keyring, ledger };
-    for await (const { what, cause, isOfState } of scrub(files, unread, dataDir.environment.random, host.stopping)) {
-      if (lacksDescriptors(cause)) {
-        problems.failed("open its files to check them", cause);
-        return this.#scrubFiles(beginning, host);
-      }
-      dataDir.damage.isKnown = true;
-      host.handle({ type: "files-damaged", isOfState });
-      problems.failed(what, cause);
-    }
-    if (!host.stopping.aborted) problems.worked("open its files to check them");
-  }
-
-  async #scrubIndexes({ unread, start }: Beginning, host: NodeHost): Promise<void> {
-    if (unread?.hasState !== true || start.type !== "resume") return;
+  async #scrubIndexes({ isAtCheckpoint, start }: Beginning, host: NodeHost): Promise<void> {
+    if (isAtCheckpoint !== true || start.type !== "resume") return;
     const map = await scrubIndexes(start.replay.state.store, host.stopping, this.#clock).catch((error: unknown) =>
       host.stopping.aborted ? undefined : unlessLostPage(error),
     );
@@ -326,9 +370,15 @@ export class LocalNode implements RunningNode {
     { snapshots }: Beginning,
     wanted: SkipAheadOutput,
   ): Promise<void> {
-    const fetched = await fetchAhead(this.#site, host, snapshots, wanted);
+    const lastSeqno = (): number => host.core.replication.lastSeqno;
+    const fetched = await fetchAhead(
+      this.#site,
+      { asker: host.asker, keyring: host.keyring, lastSeqno },
+      snapshots,
+      wanted,
+    );
     const isRunning = this.#host === host && !this.#site.signal.aborted;
-    if (fetched === undefined || !isRunning || fetched.name.seqno <= host.core.replication.lastSeqno) {
+    if (fetched === undefined || !isRunning || fetched.name.seqno <= lastSeqno()) {
       await this.#site.problems.watch("remove a snapshot", Promise.resolve(fetched?.file.discard()));
       host.handle({ type: "snapshot-missed" });
       return;

@@ -14,7 +14,7 @@ import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
 import type { Input } from "../core/input.js";
 import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
-import type { ApiRequest, FileAnswer } from "./api/api-server.js";
+import type { ApiRequest, FileAnswer, FileEndpoint } from "./api/api-server.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 import { CheckpointKeeper } from "./directory/checkpoint-keeper.js";
 import { unlessLostPage } from "./directory/page-storage.js";
@@ -28,16 +28,13 @@ import { PastHost } from "./past/past-host.js";
 import type { NodePorts } from "./ports.js";
 import type { Clock } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";
-import { type Keyring, renewedKeyring, tlsIdentity } from "./shared/keyring.js";
-import type { Beginning, Site } from "./start/beginning.js";
+import { type Keyring, renewedKeyring } from "./shared/keyring.js";
+import { askerFor, type Beginning } from "./start/beginning.js";
 import { ticker } from "./ticker.js";
 import { timeKeeper } from "./time-keeper.js";
-import type { WithPeers } from "./with-peers.js";
+import type { SiteWithPeers } from "./with-peers.js";
 
 const WORK: Input = { type: "work" };
-
-/** It sends files to other nodes, so an embedded ledger has none. */
-type FileEndpoint = { handle(request: ApiRequest): Promise<Answer | FileAnswer> } | undefined;
 
 export class NodeHost {
   readonly core: NodeCore;
@@ -47,7 +44,7 @@ export class NodeHost {
   readonly retired = new Deferred<void>();
   /** Called when the node is so far behind that it wants a snapshot. */
   onFarBehind: (wanted: SkipAheadOutput) => void = () => {};
-  readonly #site: Site;
+  readonly #site: SiteWithPeers;
   readonly #clock: Clock;
   readonly #ports: NodePorts;
   readonly #snapshotFiles: Beginning["snapshots"];
@@ -58,9 +55,9 @@ export class NodeHost {
   readonly #storage: Storage;
   readonly #checkpoints: CheckpointKeeper | undefined;
   #lastState: NodeState;
-  readonly #snapshots: FileEndpoint;
+  readonly #snapshots: FileEndpoint | undefined;
   readonly #past: PastHost;
-  readonly #pastEndpoint: FileEndpoint;
+  #repairing: Promise<void> | undefined;
   readonly #calls = new OpenCalls(this);
   #turnIsDue = false;
   readonly #ticker: ReturnType<typeof ticker>;
@@ -74,12 +71,7 @@ export class NodeHost {
    * @param onFailed - Must stop this host at once, because the core must get no more input. It also
    * hears when a page is lost.
    */
-  constructor(
-    site: Site & { readonly peers?: WithPeers },
-    ports: NodePorts,
-    beginning: Beginning,
-    onFailed: (error: unknown) => void,
-  ) {
+  constructor(site: SiteWithPeers, ports: NodePorts, beginning: Beginning, onFailed: (error: unknown) => void) {
     const { core, keyring, start, ledger, snapshots, state } = beginning;
     const { app, observer } = site.settings;
     this.core = core;
@@ -128,8 +120,7 @@ export class NodeHost {
     });
     this.#time.start();
     clock.soon(this.#time.compare);
-    this.#past = new PastHost(site, ledger, this);
-    this.#pastEndpoint = site.peers?.pastEndpoint(this.#past.files, core, site.problems, clock);
+    this.#past = new PastHost(site, beginning, this);
     this.#issuers = new Map(app.issuers.map((issuer) => [issuer, issuerFollower(issuer, this, observer)]));
     for (const follower of this.#issuers.values()) follower.follow(this.#stopping.signal).catch(this.#fail);
   }
@@ -161,28 +152,49 @@ export class NodeHost {
 
   /** This node, as it asks other nodes. */
   get asker(): Asker {
-    const { settings, keys, problems } = this.#site;
-    const identity = tlsIdentity(settings.suite, keys, this.#keyring.certificate);
-    const { standIns, environment } = settings;
-    const { signal } = this.#stopping;
-    return { serviceCertificate: this.serviceCertificate, identity, signal, problems, standIns, environment };
+    return askerFor(this.#site, this.#keyring, this.#stopping.signal);
   }
 
   /** Writes the certificates to `node.json`, and whether the service has removed this node. */
   noteKeyring(): Promise<void> {
     const standing = () => (this.state.phase === "retired" ? "retired" : "trusted");
-    const nodes = this.#site.keys.attested && { nodes: this.#knownNodes };
-    return this.#site.record.noteTrusted({ ...this.#keyring, ...nodes }, standing);
+    return this.#site.record.noteTrusted(this.#keyring, standing);
   }
 
-  /** An attested node comes back without keys, so its directory must say whom to ask then. */
-  #noteNodes(): void {
-    if (this.#site.keys.attested && this.#isReady) this.noteKeyring().catch(this.#fail);
+  /**
+   * The directory must say whom to ask, if the node cannot read its ledger at its next start or
+   * comes back without keys. Until it has caught up, its own records may be older than that list.
+   */
+  noteNodes(): void {
+    const { keys, peers } = this.#site;
+    if (peers === undefined || !this.#isReady || this.#stopped || !this.core.isReady) return;
+    const { nodes: all, gap } = this.state;
+    const nodes = all
+      .filter(({ id, status }) => (keys.attested ? this.core.isOnRecord(id) : status === "trusted"))
+      .map(({ id, status, spare, nodeAddress, apiAddress }) => ({
+        id,
+        status,
+        ...(spare && { spare }),
+        nodeAddress,
+        apiAddress,
+      }));
+    const isFounder = !keys.attested && this.#keyring.nodes.length === 0 && nodes.length === 1;
+    if (gap || isFounder || JSON.stringify(nodes) === JSON.stringify(this.#keyring.nodes)) return;
+    this.#keyring = { ...this.#keyring, nodes };
+    this.noteKeyring().catch(this.#fail);
   }
 
-  /** Until this node has caught up, its own records are older than what the service has told it. */
-  get #knownNodes(): Keyring["nodes"] {
-    return this.core.isReady ? this.state.nodes.filter(({ id }) => this.core.isOnRecord(id)) : this.#keyring.nodes;
+  /** Writes each small file again that is damaged or missing. */
+  async repairSmallFiles(): Promise<void> {
+    const repair = async (): Promise<void> => {
+      await this.#site.dataDir.repair();
+      await this.noteKeyring();
+      const { behind } = this.#site.dataDir;
+      if (behind.state === "written") behind.state = "lost"; // Then the next look writes it again.
+    };
+    if (this.#stopped || !this.#isReady || this.#site.dataDir.room.state === "full") return;
+    this.#repairing = repair();
+    await this.#repairing;
   }
 
   handle(input: Input): void {
@@ -200,10 +212,10 @@ export class NodeHost {
 
   /** @throws RequestError unless a trusted node asks for entries that this one has. */
   handlePastRequest(request: ApiRequest): Promise<Answer | FileAnswer> {
-    return this.#sendFile(this.#pastEndpoint, request);
+    return this.#sendFile(this.#past.nodes?.endpoint, request);
   }
 
-  async #sendFile(endpoint: FileEndpoint, request: ApiRequest): Promise<Answer | FileAnswer> {
+  async #sendFile(endpoint: FileEndpoint | undefined, request: ApiRequest): Promise<Answer | FileAnswer> {
     if (endpoint === undefined)
       throw new RequestError("not-found", "An embedded ledger has no other nodes to send files to.");
     return (this.#stopped ? undefined : await endpoint.handle(request).catch(unlessLostPage)) ?? refusal(stopping());
@@ -248,6 +260,7 @@ export class NodeHost {
     }
     this.#site.dataDir.room.end();
     await this.#past.stop();
+    await this.#repairing?.catch(() => {}); // The scrub has reported it.
     await this.#snapshotFiles.close();
     await this.#checkpoints?.settled();
     await this.#storage.close();
@@ -349,7 +362,7 @@ export class NodeHost {
       case "certificate":
         this.#keyring = renewedKeyring(this.#site.settings.suite, this.#keyring, output);
         this.#ports.setCertificate(this.#keyring);
-        this.#past.client.renew();
+        this.#past.nodes?.client.renew();
         this.noteKeyring().catch(this.#fail);
         break;
       case "transmit":
@@ -357,15 +370,16 @@ export class NodeHost {
         break;
       case "peer":
         this.#ports.setPeer(output.id, output.address);
-        this.#noteNodes();
+        this.noteNodes();
         break;
       case "read":
         void this.#past.read(output);
         break;
       case "check-entries":
+        this.#site.dataDir.damage.suspect(output.first, output.last);
         break;
       case "fetch-past":
-        this.#past.fetch(output);
+        void this.#past.fetch(output);
         break;
       case "skip-ahead":
         this.onFarBehind(output);
@@ -384,7 +398,7 @@ export class NodeHost {
       case "ready":
         this.#isReady = true;
         this.#time.compare();
-        this.#noteNodes();
+        this.noteNodes();
         this.ready.resolve();
         break;
       case "left":

@@ -1,8 +1,15 @@
-/** What only a node with peers does. An embedded ledger is alone, so it does not load this. */
+/**
+ * What only a node with peers does. An embedded ledger is alone, so it does not load this.
+ * It loads the two kinds of repair when it needs them.
+ */
 import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
 import { announceAddresses } from "./joining/announce-addresses.js";
 import { watchForFirstRelease } from "./joining/first-release.js";
-import { pastEndpoint } from "./past/past-endpoint.js";
+import { nodeAccess } from "./past/node-access.js";
+import { readRepaired } from "./repair/before-start.js";
+import { otherNodes } from "./repair/other-nodes.js";
+import { Repairer } from "./repair/repairer.js";
+import type { Site } from "./start/beginning.js";
 import { askAgain, becomeTrusted } from "./start/join.js";
 import { fetchAhead, resumeAhead } from "./start/skip-ahead.js";
 
@@ -11,9 +18,15 @@ export const withPeers = {
   askAgain,
   becomeTrusted,
   fetchAhead,
-  pastEndpoint,
+  nodeAccess,
+  otherNodes,
+  Repairer,
+  readRepaired,
   resumeAhead,
   snapshotEndpoint,
   watchForFirstRelease,
 };
 export type WithPeers = typeof withPeers;
+
+/** An embedded ledger has no `peers`. */
+export type SiteWithPeers = Site & { readonly peers?: WithPeers };

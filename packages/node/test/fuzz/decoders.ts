@@ -341,7 +341,6 @@ export function decoders(world: LoneCore): Target[] {
     text("parseChunkNames", ["ledger_1-60.committed ledger_61"], (list) => names.parseChunkNames(list.split(" "))),
     text("parseTailName", ["tail_61-70"], names.parseTailName),
     text("parseCheckpointName", ["checkpoint_70.json"], names.parseCheckpointName),
-    text("parseAsideMark", ["aside_61.ignored"], names.parseAsideMark),
     bytes(
       "verifyReceipt",
       [ask(`/tx/${txId}/receipt`), ask(`/tx/${txId}/receipt?form=cose`)],

@@ -180,11 +180,7 @@ export function hostRoutes(): Target[] {
   };
   const endpoint = snapshotEndpoint(store, { serviceSince: 1, snapshotSender: () => "anybody" });
   const files = { readChecked: async () => [utf8("entry")], checkedChunk: async () => undefined };
-  const past = pastEndpoint(
-    files,
-    { isTrustedNode: () => true, replication: { commitSeqno: 100, durableSeqno: 100 } },
-    { failed() {}, worked() {} },
-  );
+  const past = pastEndpoint(files, { isTrustedNode: () => true }, { failed() {}, worked() {} });
   const send = async (path: string, range: string): Promise<void> => {
     const route = hostRouteOf(path);
     if (route === undefined || !/snapshot|:seqno/.test(route)) return; // These get to no endpoint.

@@ -7,7 +7,7 @@ import { describeHole, type LedgerEnd } from "@sealane/ledger/internal";
 import { formatTxId, seqno, type TxId, view } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
 import { FORMATS_WITH_GAPS, FORMATS_WITH_RECORD } from "./formats.js";
-import type { HardState, Replay } from "./replay.js";
+import { type HardState, REPAIR_ADVICE, type Replay } from "./replay.js";
 
 /** Something that was durable or committed is missing. */
 export interface Loss {
@@ -91,12 +91,11 @@ export function doubtError(replay: Replay): FaultError {
 }
 
 function damagedError(replay: Replay, what: string, purpose: Purpose, hasEntries = true): FaultError {
-  const other =
-    purpose === "recover" && replay.hardState.hasPeers !== false ? "Recover from another node, or put" : "Put";
+  const other = purpose === "recover" && replay.hardState.hasPeers !== false ? "Recover from another node. " : "";
   const signed = hasEntries ? replay.lastSignatures.at(-1) : undefined;
   const restore = "`sealane ledger recover-secrets`, and then to `sealane restore` with a new --data-dir and --to";
   const accept = signed ? ` To accept the loss, give this directory to ${restore} ${formatTxId(signed)}.` : "";
-  const ways = `${other} a good copy of the ledger files back, or restore a backup.${accept}`;
+  const ways = `${other}${REPAIR_ADVICE} If that finds no copy, restore the backup.${accept}`;
   return new FaultError("ledger-damaged", `The ledger of this node ${what} Nothing was changed. ${ways}`);
 }
 

@@ -12,6 +12,9 @@ import { type LogKeys, LogState, logEntry } from "./log-state.js";
 import { type StartSnapshot, viewStarts } from "./snapshot-state.js";
 import { configuration, endorsedCertificates, nodeInfos, participationOf } from "./tables.js";
 
+/** For a node that has no other node to ask. */
+export const REPAIR_ADVICE = "If you have a backup, run `sealane ledger repair DIR --from BACKUP`.";
+
 /** What a node must remember besides its ledger. */
 export interface HardState {
   readonly view: View;
@@ -33,6 +36,8 @@ export interface HardState {
   readonly hasPeers?: boolean | undefined;
   /** @internal The earliest entry that the ledger of this node has ever had. */
   readonly first?: Seqno | undefined;
+  /** @internal The node has stopped in order, so its ledger has no signature after `durable`. */
+  readonly isClosed?: boolean | undefined;
   /** @internal A committed signature entry, with the SHA-256 of its bytes in hex. */
   readonly signed?: { readonly seqno: Seqno; readonly digest: string } | undefined;
 }
@@ -141,7 +146,7 @@ export class Replay {
       const why = errorMessage(cause);
       throw new FaultError(
         "ledger-damaged",
-        `The ledger of this node does not verify at seqno ${at}: ${why}. Copy its whole folder, and never put a shorter file in the place of a damaged one. Repair the file that "sealane ledger verify" names, or replace this node.`,
+        `The ledger of this node does not verify at seqno ${at}: ${why}. ${REPAIR_ADVICE}`,
         { cause },
       );
     }

@@ -12,7 +12,7 @@ import { FaultError, unlessThrown } from "../../base/errors.js";
 import { decodeCarried } from "./carried.js";
 import { THIS_RELEASE } from "./formats.js";
 import { doubtError, lossError, lossIn, withGap } from "./loss.js";
-import { type HardState, Replay, type ReplayKeys } from "./replay.js";
+import { type HardState, REPAIR_ADVICE, Replay, type ReplayKeys } from "./replay.js";
 import type { StartSnapshot } from "./snapshot-state.js";
 
 /** The hard state of a node that has stored nothing yet. */
@@ -100,8 +100,9 @@ export class Restart<Snapshot extends StoredSnapshot> {
     const at = checkpoint.seqno;
     if (at > lastSeqno) return `it is at entry ${at}, but the ledger ends with entry ${lastSeqno}`;
     if (at < firstSeqno) return `it is at entry ${at}, but the ledger begins with entry ${firstSeqno}`;
-    // A cache must not hide that nothing could build it again.
-    if (firstSeqno > 1 && snapshot === undefined) return "the ledger lacks its first entries";
+    // A cache must not hide that nothing could build it again. A host that repairs takes a snapshot.
+    if (firstSeqno > 1 && snapshot === undefined && this.#stored.keepsGap !== true)
+      return "the ledger lacks its first entries";
     const carried = decodeCarried(checkpoint.owner);
     const entry = bytes && unlessThrown(LedgerError, () => decodeEntry(suite, new LedgerSecrets(ledgerSecrets), bytes));
     // The entry signs all that come before it, so one leaf stands for the whole history.
@@ -145,7 +146,7 @@ export class Restart<Snapshot extends StoredSnapshot> {
     const { firstSeqno } = this.#stored;
     if (!this.#isEmpty && start + 1 < firstSeqno) {
       const what = `The ledger of this node begins at entry ${firstSeqno}, and no snapshot replaces the earlier ones.`;
-      throw damaged(`${what}${this.#skipped.join("")} Bring back the archived files.`);
+      throw damaged(`${what}${this.#skipped.join("")} Bring back the archived files. ${REPAIR_ADVICE}`);
     }
     return this.#replay;
   }

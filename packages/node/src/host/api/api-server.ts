@@ -57,6 +57,11 @@ export interface ApiRequest extends Omit<ClientRequest, "id" | "headers"> {
   readonly headers: IncomingHttpHeaders;
 }
 
+/** It sends files to other nodes. */
+export interface FileEndpoint {
+  handle(request: ApiRequest): Promise<Answer | FileAnswer>;
+}
+
 /** An answer whose body is read from a file while it is sent. */
 export interface FileAnswer {
   readonly status: 200 | 206;

@@ -7,7 +7,8 @@ import { methodNotAllowed, refuseConditions } from "../../base/http.js";
 import { type Answer, type ClientRequest, jsonAnswer, refusal } from "../../base/request.js";
 import { HOST_ROUTES } from "../../base/rights.js";
 import { patternOf } from "../../base/routing.js";
-import type { ApiHandler, ApiHandlers } from "./api-server.js";
+import { forClient } from "../../core/features/membership/membership.js";
+import type { ApiHandler, ApiHandlers, FileEndpoint } from "./api-server.js";
 import { forOldClient } from "./deprecated.js";
 import { headersNamed } from "./http-forms.js";
 import { ShareDesk } from "./share-desk.js";
@@ -36,12 +37,16 @@ interface Host extends Pick<ApiHandlers, "openSession"> {
   readonly handlePastRequest: ApiHandler;
 }
 
-/** @param hostOf - Returns undefined while the node does not take part in its service. */
+/**
+ * @param hostOf - Returns undefined while the node does not take part in its service.
+ * @param entriesOf - Such a node sends entries all the same while it repairs its files.
+ */
 export function apiHandlers(
   { app, oldClients = false }: { readonly app: App; readonly oldClients?: boolean },
   hostOf: () => Host | undefined,
   stateOf: () => NodeState | undefined,
   desk = new ShareDesk(),
+  entriesOf = (): FileEndpoint | undefined => undefined,
 ): ApiHandlers {
   const answer: ApiHandler = async (request, gone) => {
     const host = hostOf();
@@ -59,7 +64,8 @@ export function apiHandlers(
         return request.way === "web" ? NOT_FOR_PAGES : (host?.handleSnapshotRequest(request) ?? NOT_TRUSTED);
       case "GET /node/entries/:seqno":
       case "GET /node/chunk/:seqno":
-        return request.way === "web" ? NOT_FOR_PAGES : (host?.handlePastRequest(request) ?? NOT_TRUSTED);
+        if (request.way === "web") return NOT_FOR_PAGES;
+        return host?.handlePastRequest(request) ?? entriesOf()?.handle(request) ?? NOT_TRUSTED;
       case "GET /node/recovery":
         return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "GET", () => desk.state());
       case "GET /node/recovery/ledger":
@@ -74,7 +80,9 @@ export function apiHandlers(
         if (request.path === "/node/state") headers.accept = request.headers.accept ?? "*/*";
         if (host !== undefined) return host.handleRequest({ ...request, method, headers }, gone);
         const state = request.path === "/node/state" && method === "GET" ? stateOf() : undefined;
-        return state === undefined ? NOT_TRUSTED : { status: 200, body: utf8(JSON.stringify(state)) };
+        return state === undefined
+          ? NOT_TRUSTED
+          : { status: 200, body: utf8(JSON.stringify(forClient(state, headers.accept))) };
       }
     }
   };

@@ -19,7 +19,7 @@
  *                         the keys of the first member, if the service was founded without members
  *     backed-up           shows by its time when `sealane backup` last succeeded
  *     behind.*            tells backups whether the node lacks committed entries
- *     damaged             stays from the discovery of a damaged file until an operator removes it
+ *     scrub.json          what is damaged, what was repaired, and the place of the scrub
  *     *.ignored           files that a node does not use, see `setAside` and aside-chunks.ts
  *     occupant*, lock.*   exist while a node runs here, see occupancy.ts
  *
@@ -41,14 +41,14 @@ import { type Environment, systemEnvironment } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
 import { BehindFile } from "./behind-file.js";
+import { DamageList } from "./damage-list.js";
 import { keepOutOfGit } from "./git-ignore.js";
 import { KeptFile } from "./kept-file.js";
 import { KeyFiles, PRIVATE_FILES } from "./key-files.js";
-import { KnownDamage } from "./known-damage.js";
 import { EmbeddedFile, NODE_FILE, type NodeFile } from "./node-files.js";
 import { OCCUPANCY_TIMES, Occupancy } from "./occupancy.js";
 import { Room } from "./room.js";
-import { cannotUse, requireAccess, SmallFiles } from "./small-files.js";
+import { cannotUse, readSmallFile, requireAccess, SmallFiles } from "./small-files.js";
 import { SnapshotStore } from "./snapshot-store.js";
 import { LEASE_FILE, StateFile } from "./state-file.js";
 import { unsyncedDisk } from "./unsynced-disk.js";
@@ -62,7 +62,7 @@ export class DataDir {
   readonly nodeFile: KeptFile<NodeFile>;
   readonly room: Room;
   readonly behind: BehindFile;
-  readonly damage: KnownDamage;
+  readonly damage: DamageList;
   /** Hears what goes wrong here while no caller waits. */
   readonly observer: ((event: NodeEvent) => void) | undefined;
   /** Set if the node that runs here is attested. */
@@ -94,11 +94,10 @@ export class DataDir {
       }),
     );
     this.behind = new BehindFile(path, this.disk, this.#files, () => this.checkLately());
-    this.damage = new KnownDamage(this, this.#problems);
-    this.keyFiles =
-      attestation === undefined ? new KeyFiles(this.#files, environment.suite, this.#problems) : undefined;
-    this.nodeFile = new KeptFile(NODE_FILE, this.#files, this.#problems, !attestation);
-    this.#state = new StateFile(this.#files, this.#problems, attestation !== undefined);
+    this.damage = new DamageList(this, this.#problems);
+    this.keyFiles = attestation === undefined ? new KeyFiles(this.#files, environment.suite, this.damage) : undefined;
+    this.nodeFile = new KeptFile(NODE_FILE, this.#files, this.damage, !attestation);
+    this.#state = new StateFile(this.#files, this.damage, attestation !== undefined);
   }
 
   /** Whether nobody opens this directory after a power cut. */
@@ -109,6 +108,11 @@ export class DataDir {
   /** Whether the node that runs here keeps the whole record, and copies of its files. */
   get hasCopies(): boolean {
     return this.#state.hasCopies(this.#written);
+  }
+
+  /** The earliest entry that the ledger has ever had, if the record says that. */
+  get firstEver(): number | undefined {
+    return this.#written?.first;
   }
 
   get snapshotsPath(): string {
@@ -131,7 +135,8 @@ export class DataDir {
 
   /** @throws LedgerError `storage-failed`. */
   openSnapshots(): Promise<SnapshotStore> {
-    return SnapshotStore.open(this.snapshotsPath, this.disk, this.#problems, this.environment);
+    const onDamaged = (seqno: number): void => this.damage.loseSnapshot(seqno);
+    return SnapshotStore.open(this.snapshotsPath, this.disk, this.#problems, this.environment, onDamaged);
   }
 
   /**
@@ -168,6 +173,13 @@ export class DataDir {
    */
   async checkLately(): Promise<void> {
     await this.#occupancy?.checkLately();
+  }
+
+  /** A disk that refuses one file may refuse all just now. @throws its error in that case. */
+  async requireReadable(): Promise<void> {
+    const [original, copy] = this.nodeFile.names;
+    const read = (name: string) => readSmallFile(this.disk, join(this.path, name));
+    await read(original).catch(async (error: unknown) => (await read(copy)) ?? Promise.reject(error));
   }
 
   async release(): Promise<void> {
@@ -237,6 +249,17 @@ export class DataDir {
     return this.attestation === undefined ? this.#state.find() : this.#written;
   }
 
+  /** Like `findHardState`, for a node that must have a record. */
+  async requireHardState(): Promise<HardState> {
+    return (await this.findHardState()) ?? Promise.reject(await this.#state.kept.damaged());
+  }
+
+  /** Whether the files have the vote that this process has last written. */
+  async hasOwnRecord(): Promise<boolean> {
+    const found = await this.findHardState().catch(() => undefined);
+    return found !== undefined && found.view === this.#written?.view && found.votedFor === this.#written.votedFor;
+  }
+
   /** The first state that has a copy also makes the copies of the other files. */
   async writeHardState(hardState: HardState): Promise<void> {
     await this.#state.write(hardState);
@@ -248,12 +271,13 @@ export class DataDir {
   /**
    * Writes each file again that differs from its valid twin, and reports it. A start calls this
    * when it has accepted the directory, and before it relies on the state that it has found.
+   * @param found - Default: what this process has last written.
    */
-  async repair(found: HardState | undefined): Promise<void> {
+  async repair(found = this.#written): Promise<void> {
     if (!this.#state.hasCopies(found)) return;
     await this.#state.kept.repair(this.#state.hadAllCopies);
     await this.#repairCopies(this.#state.hadAllCopies);
-    this.#written = found;
+    this.#written ??= found;
   }
 
   /** Stores the view of the service, so that this node never votes in an earlier one. */

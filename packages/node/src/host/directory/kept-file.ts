@@ -14,11 +14,10 @@ import { copyOf } from "@sealane/ledger/names/internal";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import type { shape } from "@sealane/wire/internal";
 import { NodeError } from "../shared/errors.js";
-import type { Problems } from "../shared/problems.js";
+import type { DamageList } from "./damage-list.js";
 import { jsonText, missingFile, type SmallFiles } from "./small-files.js";
 
-/** It begins the end of the sentence "This node cannot …". */
-export const TRUST_FILE = "trust its file";
+export type RepairLog = Pick<DamageList, "noteRepair">;
 
 export interface KeptKind<T> {
   readonly name: string;
@@ -49,18 +48,18 @@ export class KeptFile<T extends object> {
   isChecked = false;
   readonly #kind: KeptKind<T>;
   readonly #files: SmallFiles;
-  readonly #problems: Problems;
+  readonly #log: RepairLog;
   readonly #usesCopy: boolean;
   /** What this process has last found or written. */
   #value: T | undefined;
   #last: Promise<unknown> = Promise.resolve();
 
   /** @param usesCopy - An attested node trusts no file, so a copy would not help it. */
-  constructor(kind: KeptKind<T>, files: SmallFiles, problems: Problems, usesCopy = true) {
+  constructor(kind: KeptKind<T>, files: SmallFiles, log: RepairLog, usesCopy = true) {
     this.names = [kind.name, copyOf(kind.name)];
     this.#kind = kind;
     this.#files = files;
-    this.#problems = problems;
+    this.#log = log;
     this.#usesCopy = usesCopy;
   }
 
@@ -138,12 +137,7 @@ export class KeptFile<T extends object> {
     if (addsCopy && !hasCopy) await this.#files.update(texts, mode);
     await this.#files.update(addsCopy || hasCopy ? { [copy]: checked, ...texts } : texts, mode);
     this.#value = value;
-    for (const found of bad) {
-      const what = `${TRUST_FILE} ${found.name}`;
-      const why = `it was ${exists(found) ? "damaged" : "missing"}. The node has written it again from ${truth?.name}`;
-      this.#problems.failed(what, new Error(`${why}. Check the disk`));
-      this.#problems.worked(what);
-    }
+    for (const { name } of bad) this.#log.noteRepair(name, truth?.name ?? "");
   }
 
   #truthOf([original, copy]: readonly Found<T>[]): Found<T> | undefined {

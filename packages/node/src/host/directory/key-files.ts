@@ -6,8 +6,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { copyOf, NODE_FILES } from "@sealane/ledger/names/internal";
 import type { KeptSecret } from "../../core/state/known-secrets.js";
 import type { Keyring, NodeKeys } from "../shared/keyring.js";
-import type { Problems } from "../shared/problems.js";
-import { KeptFile } from "./kept-file.js";
+import { KeptFile, type RepairLog } from "./kept-file.js";
 import { PrivateFile } from "./node-files.js";
 import { encodeSecrets, privateFile } from "./private-file.js";
 import type { SmallFiles } from "./small-files.js";
@@ -21,8 +20,8 @@ export class KeyFiles {
   readonly #files: SmallFiles;
   readonly #suite: CryptoSuite;
 
-  constructor(files: SmallFiles, suite: CryptoSuite, problems: Problems) {
-    this.kept = new KeptFile({ name: PRIVATE_FILE, shape: PrivateFile, mode: PRIVATE_MODE }, files, problems);
+  constructor(files: SmallFiles, suite: CryptoSuite, log: RepairLog) {
+    this.kept = new KeptFile({ name: PRIVATE_FILE, shape: PrivateFile, mode: PRIVATE_MODE }, files, log);
     this.#suite = suite;
     this.#files = files;
   }

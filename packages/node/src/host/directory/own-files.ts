@@ -8,18 +8,21 @@
  */
 import { basename, join, relative } from "node:path";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
-import { chunkNamed, parseSnapshotName } from "@sealane/ledger/names/internal";
-import { seqno } from "@sealane/wire";
+import { chunkNamed, isCommittedName, parseSnapshotName } from "@sealane/ledger/names/internal";
 import type { FileStatus } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 import { type KeyFiles, PRIVATE_FILE, PRIVATE_FILES } from "./key-files.js";
 
-type OwnLedger = Pick<FileLedger, "filesAfter" | "firstSeqno" | "probe">;
+type OwnLedger = Pick<FileLedger, "filesAfter" | "firstSeqno" | "forgetArchived">;
+
+/** A chunk is lost, but the keys are not. So a start may be able to repair the node. */
+export class LostChunkError extends NodeError {}
 
 export class OwnFiles {
   readonly #dataDir: DataDir;
   readonly #ledger: OwnLedger;
+  readonly #hasPeers: () => boolean;
   readonly #paths: { readonly ledgerPath: string; readonly keyPaths: readonly string[] };
   /** When the folder of chunks and the files with the keys were last found right. */
   #chunksMark: string | undefined;
@@ -31,7 +34,9 @@ export class OwnFiles {
   #firstSeqno: number | undefined;
   #error: NodeError | undefined;
 
-  constructor(dataDir: DataDir, ledger: OwnLedger) {
+  /** @param hasPeers - Other nodes have the committed chunks too, so the loss of one stops nothing. */
+  constructor(dataDir: DataDir, ledger: OwnLedger, hasPeers = (): boolean => false) {
+    this.#hasPeers = hasPeers;
     this.#dataDir = dataDir;
     this.#ledger = ledger;
     this.#paths = { ledgerPath: dataDir.ledgerPath, keyPaths: PRIVATE_FILES.map((name) => join(dataDir.path, name)) };
@@ -40,6 +45,10 @@ export class OwnFiles {
 
   get areLost(): boolean {
     return this.#error !== undefined;
+  }
+
+  get hasLostChunk(): boolean {
+    return this.#error instanceof LostChunkError;
   }
 
   /**
@@ -120,28 +129,29 @@ export class OwnFiles {
     const after = await this.#newestSnapshot();
     // One call finds thousands of chunks.
     const names = new Set(await this.#dataDir.disk.list(this.#dataDir.ledgerPath).catch(unlessMissing));
+    const isNeeded = (name: string): boolean => !names.has(name) && !(isCommittedName(name) && this.#hasPeers());
     const missing =
-      this.#forgottenAfter(after) ??
-      this.#ledger.filesAfter(after).find(({ path }) => !names.has(basename(path)))?.path;
-    if (missing === undefined) return this.#forgetRemoved(names);
+      (this.#hasPeers() ? undefined : this.#forgottenAfter(after)) ??
+      this.#ledger.filesAfter(after).find(({ path }) => isNeeded(basename(path)))?.path;
+    if (missing === undefined) return this.#noteRemoved(names);
     if ((await this.#newestSnapshot()) > after) return this.#requireChunks();
     this.#fail(missing, "removed");
   }
 
-  /**
-   * A read of a removed chunk makes the ledger begin after it. From then on the node says that it
-   * lacks those entries, and fetches them if it has peers.
-   */
-  async #forgetRemoved(names: ReadonlySet<string>): Promise<void> {
-    const removed = this.#ledger.filesAfter(0).findLast(({ path }) => !names.has(basename(path)));
-    const chunk = removed && chunkNamed(basename(removed.path));
-    if (chunk?.committed) await this.#ledger.probe(seqno(chunk.first), seqno(chunk.first), 1).catch(() => {}); // It fails.
+  /** The ledger begins after its first chunks if they are gone. Any other one is damage. */
+  async #noteRemoved(names: ReadonlySet<string>): Promise<void> {
+    const removed = () => this.#ledger.filesAfter(0).filter(({ path }) => !names.has(basename(path)));
+    if (removed().length > 0) await this.#ledger.forgetArchived();
+    for (const { path } of removed()) {
+      const chunk = chunkNamed(basename(path));
+      if (chunk?.committed) this.#dataDir.damage.suspect(chunk.first, chunk.last);
+    }
     this.#noteFirst();
   }
 
   /**
-   * The ledger knows no snapshots. So it takes any missing chunk for an archived one, and begins
-   * after it from then on.
+   * The ledger knows no snapshots. So it takes a missing first chunk for an archived one, and
+   * begins after it from then on.
    */
   #forgottenAfter(snapshot: number): string | undefined {
     const last = this.#ledger.firstSeqno - 1;
@@ -173,11 +183,12 @@ export class OwnFiles {
   #fail(file: string, how: string, more = ""): never {
     const { path } = this.#dataDir;
     const what = `In ${path}, ${relative(path, file)} was ${how} while the ledger was open${more}`;
-    this.#error = new NodeError("data-dir-damaged", `${what}. Nothing more is written. Put the files back.`);
+    const Failure = file.startsWith(this.#paths.ledgerPath) ? LostChunkError : NodeError;
+    this.#error = new Failure("data-dir-damaged", `${what}. Nothing more is written. Put the files back.`);
     throw this.#error;
   }
 }
 
-function markOf(found: FileStatus | undefined): string {
+export function markOf(found: FileStatus | undefined): string {
   return found === undefined ? "" : `${found.ino} ${found.size} ${found.mtimeMs}`;
 }

@@ -2,6 +2,7 @@
 import type { CryptoSuite } from "@sealane/crypto";
 import { decodeEntry, LedgerError, verifyLedger } from "@sealane/ledger";
 import { type FoundLedger, ledgerDirectory, snapshotDirectory } from "@sealane/ledger/files";
+import { isRefusal } from "@sealane/ledger/internal";
 import { unlessThrown } from "../../base/errors.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
@@ -22,8 +23,11 @@ export async function checkOwnSecrets(
   const entry = unlessThrown(LedgerError, () => decodeEntry(suite, undefined, closed));
   if (entry === undefined) return;
   const base = found.firstSeqno > 1 ? { snapshots: snapshotDirectory(snapshotsPath, disk) } : {};
-  const result = await verifyLedger(ledgerDirectory(ledgerPath, disk), { suite, ...base });
-  if (!result.ok || (result.lastSigned?.seqno ?? 0) <= entry.seqno) return;
+  // A bad sector proves nothing about the secrets.
+  const result = await verifyLedger(ledgerDirectory(ledgerPath, disk), { suite, ...base }).catch((error: unknown) =>
+    isRefusal(error) ? undefined : Promise.reject(error),
+  );
+  if (!result?.ok || (result.lastSigned?.seqno ?? 0) <= entry.seqno) return;
   if (keyFiles === undefined)
     throw new NodeError("fault", "The secrets of the service do not open the ledger of this node. It is another one.");
   const what = "The secrets in node.private.json do not open the ledger of this node";

@@ -1,10 +1,9 @@
 /** An embedded ledger has no log. So a program without an observer hears of its files here. */
 import { safeText } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
-import { TRUST_FILE } from "./kept-file.js";
+import { REPAIR, REPLACE_SNAPSHOT } from "../repair/parts.js";
 import { PAGES_FILE } from "./page-storage.js";
 import { READ_END } from "./read-back.js";
-import { VERIFY_OLDER } from "./scrub.js";
 
 /** @returns an observer that emits warnings of the process. */
 export function pageWarnings(folder: string): (event: NodeEvent) => void {
@@ -13,10 +12,12 @@ export function pageWarnings(folder: string): (event: NodeEvent) => void {
     if (event.type === "rebuilding") {
       const what = event.map === undefined ? `builds ${PAGES_FILE}` : `reads all of "${event.map}" for its indexes`;
       warn(`${what}, because ${event.why}. A large ledger takes minutes`);
+    } else if (event.type === "repaired") {
+      warn(`has repaired ${event.what} from ${event.from}. Check the disk`);
     } else if (event.type === "snapshot-skipped") {
       warn(`opens without the snapshot ${event.name}: ${event.why}`);
     } else if (event.type === "problem" && event.why !== undefined) {
-      if ([READ_END, VERIFY_OLDER, TRUST_FILE, PAGES_FILE].some((words) => event.what.includes(words)))
+      if ([READ_END, REPAIR, REPLACE_SNAPSHOT, PAGES_FILE].some((words) => event.what.includes(words)))
         warn(`cannot ${event.what}: ${event.why}`);
     }
   };

@@ -8,28 +8,26 @@ import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readChec
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
 import { type FoundLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { scanLedger } from "@sealane/ledger/files/internal";
-import { mayLackEntries } from "@sealane/ledger/internal";
+import { isRefusal, mayLackEntries } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
-import { errorMessage, hex, seqno } from "@sealane/wire";
+import { errorCode, errorMessage, hex, seqno } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { FaultError } from "../../base/errors.js";
-import { decodeCarried } from "../../core/state/carried.js";
 import { lossText } from "../../core/state/loss.js";
-import { type HardState, Replay, type ReplayKeys } from "../../core/state/replay.js";
+import { type HardState, REPAIR_ADVICE, Replay, type ReplayKeys } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
 import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 import { nextTurn } from "../shared/clock.js";
 import { asNodeError, NodeError } from "../shared/errors.js";
 import { type NodeKeys, type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
-import { finishSettingAside } from "./aside-chunks.js";
 import { CheckpointKeeper } from "./checkpoint-keeper.js";
 import type { DataDir } from "./data-dir.js";
+import { type Lack, LackError } from "./lack.js";
 import { lacksDescriptors } from "./pace.js";
 import type { NodePages } from "./page-storage.js";
 import { PieceDigests } from "./piece-digests.js";
 import { diskWith } from "./room.js";
-import type { Unread } from "./scrub.js";
 import type { KnownSnapshot } from "./snapshot-store.js";
 
 /** It completes the sentence "This node cannot …". */
@@ -66,27 +64,36 @@ export interface Owner {
   readonly snapshotDigests?: ReadonlySet<string>;
   /** May refuse the entries that were read, before any file is changed. */
   readonly checkReplay?: (replay: Replay) => void;
+  /**
+   * The caller repairs damage, so it gets a `LackError` for it. With `continues`, it gets none for
+   * damage that the start can get over.
+   */
+  readonly repairs?: { readonly continues: boolean } | undefined;
 }
 
 /**
  * Begins at the checkpoint of the page file, or else at the newest snapshot whose receipt verifies.
  * Verifies every later entry as a backup does. A complete ledger has the same data as both.
  * @throws LostPageError, perhaps as the cause of another error. Then call this again.
- * @throws NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
+ * @throws LackError with `repairs`. Otherwise NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
  */
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
-  const { suite, pages, keyring, hasJoined = false } = owner;
+  const { suite, pages, keyring, repairs, hasJoined = false } = owner;
   const { nowMs } = dataDir.environment.clock;
   const keys = replayKeysOf(owner);
   const pageFile = pages?.fileFor(keyring.ledgerSecrets);
-  const written = (await dataDir.findHardState()) ?? (await hintFor(dataDir, purpose));
+  const written = (await recordOf(dataDir, owner)) ?? (await hintFor(dataDir, purpose));
   // The host can swap the files of an attested node. So only the primary says what is committed.
   const isNew = dataDir.attestation !== undefined && purpose === "resume";
   const hardState = written && isNew ? { ...written, commitSeqno: seqno(0) } : written;
   const skip = ({ name }: SnapshotName, why: string): void =>
     dataDir.observer?.({ type: "snapshot-skipped", name, why, atMs: nowMs() });
+  /** What the start needs, as far as it has come. */
+  let needed: Lack = { from: 1, through: Number.MAX_SAFE_INTEGER };
+  const stopsAt = (lack: Partial<Lack>): void => {
+    if (repairs?.continues === false) throw new LackError({ ...needed, ...lack });
+  };
   try {
-    await finishSettingAside(dataDir);
     const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath, dataDir.disk);
     const files = (await directory.list()).filter(({ committed }) => committed);
     // A recovery checks all that it can, because it makes this ledger the truth.
@@ -101,6 +108,11 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       if (!opens) closed ??= entry.slice();
       return opens;
     };
+    const hasPeers = hardState?.hasPeers ?? hasJoined;
+    const snapshot = seqno(files.at(-1)?.seqno ?? 0);
+    needed = { ...needed, from: checkpoint?.seqno ?? snapshot + 1 };
+    const onRefused = repairs && hasPeers ? () => dataDir.requireReadable() : undefined;
+    const committed = Math.max(snapshot, (checkpoint?.seqno ?? 1) - 1);
     const found = await scanLedger(diskWith(dataDir), dataDir.ledgerPath, {
       tailBytesMax: 0, // the core has the latest entries in memory
       durable: seqno(Math.max(hardState?.commitSeqno ?? 0, hardState?.durable?.seqno ?? 0)),
@@ -108,16 +120,23 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       isIntact,
       // A node that is alone could only refuse, although its checkpoint has all that it needs.
       takesHole: { suite, checksAll: hardState?.hasPeers === true },
+      // A recovery makes this ledger the truth, so it takes no damage.
+      takesDamage: purpose === "resume" ? { committed, onRefused } : undefined,
       // This matters only for an empty ledger. The snapshot is verified later.
-      snapshot: seqno(files.at(-1)?.seqno ?? 0),
+      snapshot,
     });
     const { firstSeqno, lastSeqno, end } = found;
     if (closed !== undefined) await requireOwnSecrets(dataDir, suite, found, closed);
+    needed = { ...needed, through: lastSeqno };
+    if (mayLackEntries(end)) stopsAt({ from: Math.max(firstSeqno, lastSeqno), cuts: true });
+    const isHeld = checkpoint !== undefined && checkpoint.seqno >= firstSeqno && checkpoint.seqno <= lastSeqno;
+    const atCheckpoint = isHeld ? await found.entryAt(checkpoint.seqno).catch(unlessDamaged) : undefined;
+    if (isHeld && !(atCheckpoint && decoder.isIntact(atCheckpoint))) stopsAt({});
     // An attested node comes back under a new id, which has acknowledged nothing.
     const keepsGap = dataDir.attestation === undefined;
     const stored = { hardState, firstSeqno, lastSeqno, snapshots: files, end, keepsGap, hasJoined };
     const restart = new Restart({ ...keys, pages: pageFile }, stored, purpose);
-    const whyNot = typeof kept === "object" ? await startAt(kept, restart, found, owner, dataDir) : kept;
+    const whyNot = typeof kept === "object" ? await startAt(kept, restart, atCheckpoint, owner, dataDir) : kept;
     const isAtCheckpoint = checkpoint !== undefined && whyNot === undefined;
     // A new ledger and a small one have no page file, so a missing one is not always worth a word.
     const isExpected = pages !== undefined && purpose === "resume" && lastSeqno >= firstSeqno;
@@ -137,19 +156,19 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       used = restart.handleSnapshot(name, content) ? candidate : undefined;
       if (used !== undefined) break;
       skip(name, content instanceof LedgerError ? content.message : "its state does not fit this node");
-      // The scrub checks only the snapshot in use. An attested node trusts no file anyway.
-      dataDir.damage.isKnown ||= content instanceof LedgerError && !lacksDescriptors(content) && !dataDir.attestation;
+      // An attested node trusts no file anyway.
+      if (!(content instanceof LedgerError) || dataDir.attestation) continue;
+      if (lacksDescriptors(content)) throw content;
+      if (isRefusal(content)) await dataDir.requireReadable();
+      dataDir.damage.loseSnapshot(name.seqno);
+    }
+    if (!isAtCheckpoint && used === undefined && firstSeqno > 1) {
+      const earlier = files.findLast((name) => name.seqno < firstSeqno - 1);
+      needed = { ...needed, from: (earlier?.seqno ?? 0) + 1, snapshotSince: firstSeqno - 1 };
     }
     const replay = restart.begin();
     const start = replay.state.ledger.lastSeqno;
-    const older: Unread | undefined =
-      used && purpose === "resume" && firstSeqno <= start && start <= lastSeqno
-        ? {
-            snapshot: used.name,
-            last: { seqno: start, hash: replay.state.ledger.leaf(start).slice() },
-            hasState: false,
-          }
-        : undefined;
+    needed = { from: start + 1, through: lastSeqno };
     const { checkpoints } = replay.state;
     const keeper = checkpoints && pages && new CheckpointKeeper(checkpoints, pages);
     for await (const entry of found.entriesFrom(seqno(start + 1))) {
@@ -185,6 +204,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     if (used !== undefined) snapshots.add(used);
     if (isAtCheckpoint)
       snapshots.addWhenAsked(pemEncode("CERTIFICATE", keyring.service.certificate), keyring.ledgerSecrets);
+    if (ahead.length > 0) await dataDir.damage.forgetSnapshot();
     for (const file of ahead) {
       await dataDir.setAside(`snapshots/${file.name}`);
       skip(file, `it is ahead of the ledger, which ends with entry ${lastSeqno}. Its name ends with ".ignored" now`);
@@ -194,15 +214,43 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       const why = lossText(replay, end, keptPaths);
       dataDir.observer?.({ type: "problem", what: READ_END, why, atMs: dataDir.environment.clock.nowMs() });
     }
+    if (end.type === "hole") dataDir.damage.cutChunk = end.file;
     if (lastSeqno < firstSeqno) ledger.startAfter(start);
-    return { replay, ledger, snapshots, unread: isAtCheckpoint ? unreadBefore(checkpoint, restart) : older };
+    return { replay, ledger, snapshots, isAtCheckpoint };
   } catch (cause) {
-    if (cause instanceof FaultError) throw asNodeError(cause);
-    if (!(cause instanceof LedgerError)) throw cause;
-    const what = `The ledger of this node cannot be opened: ${errorMessage(cause)}`;
-    const advice = cause.code === "storage-failed" ? "the disk" : 'its files with "sealane ledger verify"';
-    throw new NodeError("fault", `${what}. Check ${advice}.`, { cause });
+    if (!(cause instanceof FaultError || cause instanceof LedgerError)) throw cause;
+    const advice = cause.code === "storage-failed" ? "Check the disk." : REPAIR_ADVICE;
+    const message = `The ledger of this node cannot be opened: ${errorMessage(cause)}. ${advice}`;
+    const refusal = cause instanceof FaultError ? asNodeError(cause) : new NodeError("fault", message, { cause });
+    const isLack = repairs !== undefined && pages?.lost === undefined && isDamage(cause);
+    throw isLack ? new LackError({ ...needed, refusal }) : refusal;
   }
+}
+
+/** @throws LackError if other nodes may be able to replace the record. */
+async function recordOf(dataDir: DataDir, { repairs, hasJoined }: Owner): Promise<HardState | undefined> {
+  if (repairs === undefined || hasJoined !== true) return dataDir.findHardState();
+  try {
+    return await dataDir.requireHardState();
+  } catch (error) {
+    if (!(error instanceof NodeError) || (error.cause !== undefined && !isMedium(error))) throw error;
+    await dataDir.requireReadable();
+    throw new LackError({ from: 1, through: 0, refusal: error, isOfRecord: true });
+  }
+}
+
+function isMedium({ cause }: Error): boolean {
+  return errorCode(cause) === "EIO";
+}
+
+function isDamage(error: FaultError | LedgerError): boolean {
+  if (error instanceof FaultError) return error.code === "ledger-damaged";
+  return error.code !== "storage-failed" || isMedium(error);
+}
+
+function unlessDamaged(error: unknown): undefined {
+  if (error instanceof LedgerError && isDamage(error)) return undefined;
+  throw error;
 }
 
 /** @throws LedgerError or FaultError unless the owner could start from this snapshot. */
@@ -222,10 +270,6 @@ async function requireOwnSecrets(dataDir: DataDir, suite: CryptoSuite, found: Fo
   await (await import("./own-secrets.js")).checkOwnSecrets(dataDir, suite, found, closed);
 }
 
-function unreadBefore({ seqno: at, owner }: Checkpoint, { candidates }: Restart<SnapshotName>): Unread {
-  return { snapshot: candidates[0], last: { seqno: at, hash: decodeCarried(owner).leaf }, hasState: true };
-}
-
 /** @returns undefined if the file has no checkpoint, and a reason if it cannot be used. */
 function checkpointIn(file: PageFile): Checkpoint | string | undefined {
   try {
@@ -240,13 +284,11 @@ function checkpointIn(file: PageFile): Checkpoint | string | undefined {
 async function startAt(
   checkpoint: Checkpoint,
   restart: Restart<SnapshotName>,
-  found: FoundLedger,
+  entry: Uint8Array | undefined,
   { signal, staleMap }: Owner,
   { observer, environment: { clock } }: DataDir,
 ): Promise<string | undefined> {
   const { nowMs } = clock;
-  const isHeld = checkpoint.seqno >= found.firstSeqno && checkpoint.seqno <= found.lastSeqno;
-  const entry = isHeld ? await found.entryAt(checkpoint.seqno) : undefined;
   const indexes = checkpoint.indexes.filter(({ map }) => map !== staleMap);
   const steps = restart.handleCheckpoint({ ...checkpoint, indexes }, entry);
   const told = new Set<string>();

@@ -34,6 +34,7 @@ export class SnapshotStore {
   readonly #directory: SnapshotDirectory;
   readonly #problems: Problems;
   readonly #suite: CryptoSuite;
+  #onDamaged: (seqno: number) => void = () => {};
   readonly #known = new Map<string, KnownSnapshot>();
   /** The snapshot that the core is taking now. */
   #growing: { readonly file: GrowingSnapshot; readonly digests: PieceDigests } | undefined;
@@ -50,6 +51,7 @@ export class SnapshotStore {
 
   /**
    * Opens the directory, and removes snapshots that were not committed when the node ended.
+   * @param onDamaged - Hears of a snapshot that has changed since it was verified.
    * @throws LedgerError `storage-failed`.
    */
   static async open(
@@ -57,10 +59,13 @@ export class SnapshotStore {
     disk: Disk,
     problems = new Problems(),
     { suite } = systemEnvironment,
+    onDamaged: (seqno: number) => void = () => {},
   ): Promise<SnapshotStore> {
     const directory = await SnapshotDirectory.open(path, disk);
     for (const { name, committed } of await directory.list()) if (!committed) await directory.remove(name);
-    return new SnapshotStore(directory, problems, suite);
+    const store = new SnapshotStore(directory, problems, suite);
+    store.#onDamaged = onDamaged;
+    return store;
   }
 
   /** Takes note of a file in the folder that the caller has verified. */
@@ -119,6 +124,7 @@ export class SnapshotStore {
       for (let offset = 0; offset < read.length; offset += PIECE_BYTES, at += PIECE_BYTES) {
         const piece = read.subarray(offset, offset + PIECE_BYTES);
         if (!digests.fits(at / PIECE_BYTES, piece)) {
+          this.#onDamaged(this.#known.get(name)?.name.seqno ?? 0);
           this.#known.delete(name);
           this.#problems.failed(SEND, changed(name));
           throw changed(name);

@@ -8,9 +8,8 @@ import { shape } from "@sealane/wire/internal";
 import { FORMATS_FIELDS, Formats } from "../../base/tables.js";
 import { assertKnown, FORMATS_WITH_RECORD } from "../../core/state/formats.js";
 import type { HardState } from "../../core/state/replay.js";
-import type { Problems } from "../shared/problems.js";
 import { RELEASE } from "../shared/release.js";
-import { KeptFile, type KeptKind } from "./kept-file.js";
+import { KeptFile, type KeptKind, type RepairLog } from "./kept-file.js";
 import type { SmallFiles } from "./small-files.js";
 
 export const LEASE_FILE = NODE_FILES.lease;
@@ -37,6 +36,7 @@ const Content = shape.object({
   hasPeers: shape.optional(shape.boolean),
   first: shape.optional(shape.seqno),
   signed: shape.optional(shape.object({ seqno: shape.seqno, digest: shape.anyText })),
+  isClosed: shape.optional(shape.boolean),
   gap: shape.optional(shape.object({ view: shape.view, had: Id })),
   /** It grows with each write. */
   sequence: shape.optional(shape.integer()),
@@ -72,8 +72,8 @@ export class StateFile {
   /** The promise that was last read or written. It stays until a later state has another one. */
   #promisedMs: number | undefined;
 
-  constructor(files: SmallFiles, problems: Problems, isAttested: boolean) {
-    this.kept = new KeptFile(STATE, files, problems, !isAttested);
+  constructor(files: SmallFiles, log: RepairLog, isAttested: boolean) {
+    this.kept = new KeptFile(STATE, files, log, !isAttested);
     this.#files = files;
     this.#isAttested = isAttested;
   }
@@ -118,8 +118,8 @@ export class StateFile {
     const { needs, view, votedFor = null, commitSeqno, promisedMs = this.#promisedMs } = state;
     const common = { ...(needs && { needs }), view, votedFor, commitSeqno };
     if (this.hasCopies(state)) {
-      const { durable, hasPeers, first, signed, gap } = state;
-      const more = { promisedMs, durable, hasPeers, first, signed, gap, sequence: ++this.#sequence };
+      const { durable, hasPeers, first, signed, isClosed, gap } = state;
+      const more = { promisedMs, durable, hasPeers, first, signed, isClosed, gap, sequence: ++this.#sequence };
       await this.kept.write(Content(JSON.parse(JSON.stringify({ version: 3, ...common, ...more }))), true);
     } else {
       await this.kept.write({ version: needs === undefined ? 1 : 2, ...common });

@@ -46,7 +46,7 @@ export function storageOf(
   handlers: StorageHandlers,
 ) {
   const { clock } = dataDir.environment;
-  const own = new OwnFiles(dataDir, ledger);
+  const own = new OwnFiles(dataDir, ledger, () => handlers.hasPeers());
   const stored = replay?.hardState ?? NOTHING_YET;
   let queue: StorageOutput[] = [];
   let hardState = stored;
@@ -92,7 +92,7 @@ export function storageOf(
     await working;
     cancelHint?.();
     try {
-      await writeState();
+      await writeState(!hasFailed && !own.areLost);
       await ledger.close();
     } catch (cause) {
       await ledger.close().catch(() => {}); // The first error says why.
@@ -256,15 +256,18 @@ export function storageOf(
     }
   }
 
-  async function writeState(): Promise<void> {
-    // An older copy must not get a commit that it lacks. After a failed write, sizes prove nothing.
-    if (!hasFailed || own.areLost) await dataDir.room.use(() => own.check());
+  async function writeState(isClosed = false): Promise<void> {
+    // An older copy must not get a commit that it lacks, unless other nodes can send it again.
+    // After a failed write, sizes prove nothing.
+    if (own.areLost ? !(own.hasLostChunk && handlers.hasPeers()) : !hasFailed)
+      await dataDir.room.use(() => own.check());
     hintWrittenMs = clock.nowMs();
     const first = asSeqno(Math.min(hardState.first ?? ledger.firstSeqno, ledger.firstSeqno));
     const { digest } = signatures.find(({ seqno }) => seqno === commitSeqno) ?? {};
     const signed = digest === undefined ? hardState.signed : { seqno: commitSeqno, digest: hex(digest) };
     const noted = durable && { view: durable.view, seqno: durable.seqno };
     hardState = { ...hardState, commitSeqno, durable: noted, first, signed, hasPeers: handlers.hasPeers() };
+    hardState = { ...hardState, isClosed: isClosed || undefined };
     await dataDir.writeHardState(hardState);
     hintedSeqno = hardState.commitSeqno;
   }

@@ -1,18 +1,19 @@
 /** Reads the files of a node from outside, as the node itself would. The node may run meanwhile. */
 import { type LocalDisk, nodeDisk } from "@sealane/ledger/files";
 import type { HardState } from "../../core/state/replay.js";
-import { Problems } from "../shared/problems.js";
 import { KeptFile } from "./kept-file.js";
 import { NODE_FILE, type NodeFile } from "./node-files.js";
 import { SmallFiles } from "./small-files.js";
 import { StateFile } from "./state-file.js";
+
+const NO_LOG = { noteRepair() {} };
 
 /**
  * @returns what `state.json` or its copy says. Undefined if the directory has had neither.
  * @throws NodeError `data-dir-damaged`, FaultError `release-too-old`.
  */
 export function storedState(path: string, disk: LocalDisk = nodeDisk): Promise<HardState | undefined> {
-  return new StateFile(readOnly(path, disk), new Problems(), false).find();
+  return new StateFile(readOnly(path, disk), NO_LOG, false).find();
 }
 
 /**
@@ -20,7 +21,7 @@ export function storedState(path: string, disk: LocalDisk = nodeDisk): Promise<H
  * @throws NodeError `data-dir-damaged`.
  */
 export function storedNode(path: string, disk: LocalDisk = nodeDisk): Promise<NodeFile | undefined> {
-  return new KeptFile(NODE_FILE, readOnly(path, disk), new Problems()).find();
+  return new KeptFile(NODE_FILE, readOnly(path, disk), NO_LOG).find();
 }
 
 function readOnly(path: string, disk: LocalDisk): SmallFiles {

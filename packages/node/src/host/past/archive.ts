@@ -2,9 +2,10 @@
 import { join } from "node:path";
 import { LedgerError } from "@sealane/ledger";
 import { type FileStore, type FinishedChunk, finishedChunk, readChunk } from "@sealane/ledger/backup";
-import type { LocalDisk } from "@sealane/ledger/files";
+import { directoryStore, type LocalDisk } from "@sealane/ledger/files";
 import { LEDGER_FOLDER, NODE_FILES, PREFIX } from "@sealane/ledger/names/internal";
 import { BoundedMap } from "../../base/bounded-map.js";
+import type { DataDir } from "../directory/data-dir.js";
 import type { Clock } from "../shared/clock.js";
 import type { Environment } from "../shared/environment.js";
 import type { Problems } from "../shared/problems.js";
@@ -21,6 +22,10 @@ export type ArchiveStore = Pick<FileStore, "location" | "list">;
 
 /** Whether these bytes are the entry that was committed at this seqno. */
 export type EntryCheck = (bytes: Uint8Array, seqno: number) => boolean;
+
+export function storeOf(dataDir: DataDir, given: string | ArchiveStore): ArchiveStore {
+  return typeof given === "string" ? directoryStore(given, dataDir.diskFor(given)) : given;
+}
 
 export class Archive {
   readonly name: string;

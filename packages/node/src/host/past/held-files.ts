@@ -2,27 +2,16 @@
  * All entries that a node can read by itself: its ledger, and before that its archives. It follows
  * what `sealane ledger archive` moves while the node runs.
  */
-import { join } from "node:path";
-import { decodeEntry, LedgerError } from "@sealane/ledger";
-import {
-  checkEarlierChunk,
-  type FinishedChunk,
-  finishedChunk,
-  type Leaf,
-  leafBefore,
-  readChunk,
-} from "@sealane/ledger/backup";
-import { type ArchiveNote, directoryStore, type FileLedger, ledgerFile, readArchiveNote } from "@sealane/ledger/files";
+import type { FinishedChunk } from "@sealane/ledger/backup";
+import { type ArchiveNote, type FileLedger, readArchiveNote } from "@sealane/ledger/files";
 import { errorCode, seqno } from "@sealane/wire";
 import type { Held } from "../../core/log/holdings.js";
-import { AsideChunks } from "../directory/aside-chunks.js";
 import type { DataDir } from "../directory/data-dir.js";
-import { nextTurn } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
-import { Archive, type ArchiveStore, type EntryCheck } from "./archive.js";
+import { Archive, type ArchiveStore, type EntryCheck, storeOf } from "./archive.js";
 
-/** The size of one read in the search for a signature. */
-const READ_BYTES_MAX = 256 * 1024;
+/** No entry is smaller. */
+const ENTRY_BYTES_MIN = 60;
 
 /** What the past needs of a node's site. */
 export interface PastSite {
@@ -36,13 +25,9 @@ export class HeldFiles {
   readonly #ledger: FileLedger;
   readonly #dataDir: DataDir;
   readonly #problems: Problems;
-  readonly #isCommitted: EntryCheck;
   readonly #open: (store: string | ArchiveStore) => Archive;
   readonly #given: readonly Archive[];
   #noted: readonly Archive[] = [];
-  readonly aside: AsideChunks;
-  /** Reads the chunks that are aside. They do not count as held, because a gap follows them. */
-  readonly #asideArchive: Archive;
   /** Undefined while it cannot be read. The node then fetches nothing. */
   #note: ArchiveNote | undefined;
   /** When this last noticed that chunks were moved into an archive. */
@@ -55,16 +40,12 @@ export class HeldFiles {
     this.#ledger = ledger;
     this.#dataDir = dataDir;
     this.#problems = problems;
-    this.#isCommitted = isCommitted;
     const { clock } = dataDir.environment;
     this.#open = (given) => {
-      const disk = dataDir.diskFor(typeof given === "string" ? given : given.location);
-      const store = typeof given === "string" ? directoryStore(given, disk) : given;
-      return new Archive(store, { disk, clock }, problems, isCommitted);
+      const store = storeOf(dataDir, given);
+      return new Archive(store, { disk: dataDir.diskFor(store.location), clock }, problems, isCommitted);
     };
     this.#given = (settings.archives ?? []).map(this.#open);
-    this.aside = new AsideChunks(dataDir);
-    this.#asideArchive = new Archive(this.aside, { disk: dataDir.disk, clock }, problems, isCommitted);
     this.#firstOnDisk = ledger.firstSeqno;
   }
 
@@ -80,12 +61,16 @@ export class HeldFiles {
     return this.#wanted(this.held.first);
   }
 
+  /** The last entry that was moved into an archive. Undefined while that cannot be read. */
+  get lastArchived(): number | undefined {
+    return this.#note?.last;
+  }
+
   /** Notices chunks that were moved. This touches only the node's own directory. */
   async follow(): Promise<void> {
     const { ledgerPath, disk } = this.#dataDir;
     const note = await this.#problems.watch("find its archives", readArchiveNote(ledgerPath, disk));
     this.#note = note;
-    await this.#problems.watch("find the chunks that it has set aside", this.aside.find());
     // The host of an attested node must not choose which folders of the machine it uses.
     const folders = this.#dataDir.attestation === undefined ? (note?.folders ?? []) : [];
     const known = [...this.#given, ...this.#noted];
@@ -102,7 +87,7 @@ export class HeldFiles {
   /** Finds out how far back the archives reach. */
   async look(): Promise<void> {
     const firstOnDisk = this.#ledger.firstSeqno;
-    const archives = firstOnDisk === 1 ? [] : this.#archives.filter((archive) => archive !== this.#asideArchive);
+    const archives = firstOnDisk === 1 ? [] : this.#archives;
     await Promise.all(archives.map((archive) => archive.look(this.#movedMs)));
     const basis = [firstOnDisk, ...archives.map(({ sound }) => sound)];
     const before = this.#reach?.basis;
@@ -114,9 +99,10 @@ export class HeldFiles {
   readOwn(from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
     // Other nodes can commit what this one has not stored yet.
     const last = seqno(Math.min(through, this.#ledger.lastSeqno));
-    return this.#ledger.read(seqno(from), last, bytesMax).catch((cause: unknown) => {
+    return this.#ledger.probe(seqno(from), last, bytesMax).catch((cause: unknown) => {
       if (errorCode(cause) === "not-found") return []; // They were rolled back or archived.
-      if (errorCode(cause) === "corrupt") this.#dataDir.damage.isKnown = true;
+      // The read may have failed in the next chunk.
+      this.#dataDir.damage.suspect(from, Math.min(last, from + Math.ceil(bytesMax / ENTRY_BYTES_MIN)));
       throw cause;
     });
   }
@@ -135,54 +121,16 @@ export class HeldFiles {
     return (await this.#firstGood(from, through, bytesMax))?.entries ?? [];
   }
 
-  /** Reads committed entries for another node, up to the first damaged one. @throws at that one. */
-  async readChecked(from: number, through: number, bytesMax: number): Promise<Uint8Array[]> {
-    const entries = await this.read(from, through, bytesMax);
-    const bad = entries.findIndex((bytes, index) => !this.#isCommitted(bytes, from + index));
-    if (bad !== 0) return bad < 0 ? entries : entries.slice(0, bad);
-    this.#dataDir.damage.isKnown ||= from >= this.#ledger.firstSeqno;
-    const file = this.#ledger.chunkName(from) ?? "an archive";
-    throw new LedgerError("corrupt", `entry ${from} in ${file} is damaged`);
-  }
-
-  /** Finds a chunk for another node, and checks every byte of it. @throws if it is damaged. */
-  async checkedChunk(at: number, commitSeqno: number): Promise<FinishedChunk | undefined> {
+  /** @returns the name of the committed chunk with this entry, or that chunk in an archive. */
+  async chunkWith(at: number): Promise<string | FinishedChunk | undefined> {
     await this.follow();
-    const { disk, ledgerPath, environment } = this.#dataDir;
-    const name = this.#ledger.committedChunkName(at);
-    const chunk =
-      name === undefined
-        ? await (await this.#firstGood(at, at, 1))?.archive.chunkWith(at, this.#movedMs)
-        : finishedChunk(await ledgerFile(disk, join(ledgerPath, name), name));
-    if (chunk === undefined || chunk.last > commitSeqno) return undefined;
-    try {
-      // The last entry is a signature, and its hashes vouch for all others.
-      const [last = new Uint8Array()] = await readChunk(chunk, chunk.last, chunk.last, 1);
-      if (!this.#isCommitted(last, chunk.last)) throw new LedgerError("corrupt", `the end of ${chunk.name} is damaged`);
-      const leaf = { seqno: chunk.last, hash: decodeEntry(environment.suite, undefined, last).leaf };
-      await checkEarlierChunk(environment.suite, chunk, leaf, () => nextTurn(environment.clock));
-      return chunk;
-    } catch (error) {
-      // A file that cannot be read may only have been archived.
-      const isDamage = error instanceof LedgerError && !["not-found", "storage-failed"].includes(error.code);
-      this.#dataDir.damage.isKnown ||= isDamage && name !== undefined;
-      throw error;
-    }
-  }
-
-  /** The leaf of the entry before this one, as the first signature from there on lists it. */
-  async leafBefore(first: number): Promise<Leaf> {
-    for (let from = first; ; ) {
-      const entries = await this.read(from, this.#ledger.lastSeqno, READ_BYTES_MAX);
-      if (entries.length === 0) throw new LedgerError("not-found", `this node cannot read entry ${from}`);
-      const leaf = leafBefore(this.#dataDir.environment.suite, first, entries);
-      if (leaf !== undefined) return leaf;
-      from += entries.length;
-    }
+    return (
+      this.#ledger.committedChunkName(at) ?? (await this.#firstGood(at, at, 1))?.archive.chunkWith(at, this.#movedMs)
+    );
   }
 
   get #archives(): readonly Archive[] {
-    return [...new Set([...(this.aside.isEmpty ? [] : [this.#asideArchive]), ...this.#given, ...this.#noted])];
+    return [...new Set([...this.#given, ...this.#noted])];
   }
 
   /** What was archived from the disk never returns to it. A gap there is filled in the archive. */

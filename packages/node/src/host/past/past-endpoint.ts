@@ -10,16 +10,19 @@ import type { ApiRequest, FileAnswer } from "../api/api-server.js";
 import { SendingPlaces, sendingTimeoutMs } from "../api/sending-places.js";
 import { type Clock, systemClock } from "../shared/clock.js";
 import type { Problems } from "../shared/problems.js";
-import type { HeldFiles } from "./held-files.js";
-import { CHUNK_HEADER } from "./past-client.js";
+import type { SentEntries } from "./sent-entries.js";
 
+/** The header of an answer that names the chunk in it. */
+const CHUNK_HEADER = "chunk-name";
+/** A chunk may be renamed during a read. */
+const PASSING_MS = 5_000;
 const BYTES = "application/octet-stream";
 /** The most bytes in one answer, unless a single entry is longer. One turn checks them all. */
 const ENTRIES_BYTES_MAX = 1024 * 1024;
 
 export function pastEndpoint(
-  files: Pick<HeldFiles, "readChecked" | "checkedChunk">,
-  core: Pick<NodeCore, "isTrustedNode"> & { readonly replication: Record<"commitSeqno" | "durableSeqno", number> },
+  files: Pick<SentEntries, "readChecked" | "checkedChunk">,
+  core: Pick<NodeCore, "isTrustedNode">,
   problems: Pick<Problems, "failed" | "worked">,
   clock: Clock = systemClock,
 ) {
@@ -37,9 +40,7 @@ export function pastEndpoint(
     const through = numberOf('"through"', query.through ?? `${from}`);
     const bytesMax = Math.min(ENTRIES_BYTES_MAX, numberOf('"bytes"', query.bytes ?? `${ENTRIES_BYTES_MAX}`));
     if (through < from) throw malformed('"through" must not be below the seqno.');
-    // Only committed entries can be checked. After `durableSeqno` the files may be out of date.
-    const last = Math.min(through, core.replication.commitSeqno, core.replication.durableSeqno);
-    const entries = last < from ? [] : await watched(from, files.readChecked(from, last, bytesMax));
+    const entries = await watched(files.readChecked(from, through, bytesMax));
     if (entries.length === 0) throw notHeld(from);
     return { status: 200, body: concatBytes(...entries), contentType: BYTES };
   }
@@ -47,7 +48,7 @@ export function pastEndpoint(
   async function chunk(at: number, remoteAddress: string | undefined): Promise<FileAnswer> {
     const place = places.take(remoteNetwork(remoteAddress ?? ""), true, clock.nowMs());
     if (place === undefined) throw overloaded("This node is already sending too many chunks.");
-    const found = await watched(at, files.checkedChunk(at, core.replication.commitSeqno)).catch(() => undefined);
+    const found = await watched(files.checkedChunk(at)).catch(() => undefined);
     if (found === undefined) {
       place.free();
       throw notHeld(at);
@@ -63,15 +64,16 @@ export function pastEndpoint(
     };
   }
 
-  async function watched<T>(at: number, reading: Promise<T>): Promise<T> {
+  async function watched<T>(reading: Promise<T>): Promise<T> {
     const what = "read old entries for another node";
     try {
       const result = await reading;
       problems.worked(what);
       return result;
     } catch (cause) {
-      problems.failed(what, errorMessage(cause));
-      throw notHeld(at);
+      problems.failed(what, errorMessage(cause), PASSING_MS);
+      // A node that repairs its files must not conclude that this one lacks the entry.
+      throw overloaded("This node cannot read its files just now.");
     }
   }
 

@@ -1,87 +1,80 @@
 /** Carries out the core's outputs `read` and `fetch-past`, and tells it what the node holds. */
 
-import { join } from "node:path";
 import { LostPageError } from "@sealane/kv/internal";
-import { readChunk } from "@sealane/ledger/backup";
-import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
+import type { FileLedger } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";
 import { unlessThrown } from "../../base/errors.js";
 import type { FetchPastOutput } from "../../core/features/holdings/backfill.js";
-import type { Input } from "../../core/input.js";
 import type { ReadOutput } from "../../core/log/entry-reads.js";
-import type { NodeCore } from "../../core/node-core.js";
+import { markOf } from "../directory/own-files.js";
 import { unlessLostPage } from "../directory/page-storage.js";
-import type { Asker } from "../joining/node-client.js";
+import type { RepairedHost } from "../repair/parts.js";
+import type { Repairer } from "../repair/repairer.js";
 import { every } from "../shared/clock.js";
+import type { Beginning } from "../start/beginning.js";
+import type { SiteWithPeers } from "../with-peers.js";
 import { BehindNote } from "./behind-note.js";
-import { HeldFiles, type PastSite } from "./held-files.js";
-import { draftChunk } from "./keep-chunk.js";
-import { PastClient } from "./past-client.js";
+import { HeldFiles } from "./held-files.js";
+import type { AccessHost, NodeAccess } from "./node-access.js";
 
-/** How often the node looks whether chunks were archived, in ms. */
+/** How often the node looks whether files have come or gone, in ms. */
 const LOOK_MS = 1_000;
-const FETCH = "fetch the entries before its first one";
-const RESTORE = "take back the chunks that it has set aside";
+/** The times of a directory can hide a change, so every this many looks do not rely on them. */
+const QUIET_LOOKS_MAX = 60;
 
-interface Host {
-  readonly asker: Asker;
-  readonly core: Pick<NodeCore, "isCommittedEntry" | "replication" | "vitals">;
-  handle(input: Input): void;
-}
+type Host = RepairedHost & AccessHost & { noteNodes(): void };
 
 export class PastHost {
   readonly files: HeldFiles;
-  readonly client: PastClient;
-  readonly #site: PastSite;
+  /** An embedded ledger has no other nodes. */
+  readonly nodes: NodeAccess | undefined;
+  readonly #site: SiteWithPeers;
   readonly #ledger: FileLedger;
   readonly #host: Host;
+  readonly #isRestart: boolean;
   readonly #stopLooking: () => void;
   readonly #behind: BehindNote;
+  #repairer: Repairer | undefined;
   #told = "";
-  /** Only this input makes a primary hand over, also if its core has found the damage itself. */
-  #hasToldDamage = false;
   #looking: Promise<void> | undefined;
-  /** Ends when no fetch writes to the directory. */
-  #fetching: Promise<unknown> = Promise.resolve();
-  /** Ends when no chunk that was aside is being renamed. */
-  #restoring: Promise<unknown> = Promise.resolve();
-  /** A fetch and a chunk that comes back must not want the same name. */
-  #isFetching = false;
-  #isStopped = false;
+  #marks = "";
+  #quietLooks = 0;
 
-  constructor(site: PastSite, ledger: FileLedger, host: Host) {
+  constructor(site: SiteWithPeers, { ledger, start }: Beginning, host: Host) {
     this.#site = site;
     this.#ledger = ledger;
     this.#host = host;
+    this.#isRestart = start.type === "resume";
     this.files = new HeldFiles(ledger, site, (bytes, at) => host.core.isCommittedEntry(bytes, at));
-    this.client = new PastClient(() => host.asker);
+    this.nodes = site.peers?.nodeAccess(site, host, this.files);
     this.#behind = new BehindNote(site);
+    site.dataDir.damage.onWork = () => void this.look(true);
     this.#stopLooking = every(site.dataDir.environment.clock, LOOK_MS, () => {
       // After a lost page, the next core makes the note.
       unlessThrown(LostPageError, () => this.#behind.look(host.core));
-      void this.look();
+      unlessThrown(LostPageError, () => host.noteNodes());
+      if (this.#mayHaveChanged()) void this.look(true);
     });
     this.#tell();
-    void this.look();
+    // A short program would spend longer on loading the repairer than on its own work.
+    void this.look(site.peers !== undefined || site.dataDir.damage.hasWork);
   }
 
+  /** The host must have aborted `stopping`. */
   async stop(): Promise<void> {
-    this.#isStopped = true;
     this.#stopLooking();
-    this.client.close();
-    await this.#fetching;
-    await this.#restoring;
+    this.nodes?.client.close();
+    await this.#repairer?.stop();
     await this.#behind.stop(this.#host.core).catch(unlessLostPage);
-    await this.#syncDamage();
   }
 
-  look(): Promise<void> {
+  /** @param repairs - Also starts the repairer, if it does not run yet. */
+  look(repairs: boolean): Promise<void> {
     this.#looking ??= (async () => {
-      await this.#syncDamage();
+      await this.#site.dataDir.damage.sync();
       await this.files.follow();
-      if (!this.#isFetching) this.#restoring = this.#site.problems.watch(RESTORE, this.#restoreAside());
-      await this.#restoring;
       await this.files.look();
+      if (repairs) await this.#site.problems.watch("look for damage", this.#lookForDamage());
       this.#looking = undefined;
       this.#tell();
     })();
@@ -92,8 +85,9 @@ export class PastHost {
     const { id, from, through, bytesMax, source } = output;
     if (source === undefined) {
       // If reading fails, the core gets no entries, as if they were lost.
-      const entries = await this.#site.problems.watch("read its ledger", this.files.readOwn(from, through, bytesMax));
-      if (entries === undefined) await this.#syncDamage();
+      let entries = await this.#site.problems.watch("read its ledger", this.files.readOwn(from, through, bytesMax));
+      if (!entries?.[0] && this.#repairer?.older.hasAside)
+        entries = await this.nodes?.salvaged(from, through, bytesMax).catch(() => undefined);
       // The core must know the archive before it chooses the next source.
       if (entries?.length === 0) await this.files.follow().then(() => this.#tellArchives());
       this.#host.handle({
@@ -108,7 +102,7 @@ export class PastHost {
     const reading =
       "archive" in source
         ? this.files.readArchive(source.archive, from, through, bytesMax)
-        : this.client.entries(source.apiAddress, output);
+        : (this.nodes?.client.entries(source.apiAddress, output) ?? Promise.resolve([]));
     const result = await reading.then(
       (entries) => ({ entries }),
       (cause: unknown) => ({ entries: [], problem: errorMessage(cause) }),
@@ -116,84 +110,35 @@ export class PastHost {
     this.#host.handle({ type: "entries", id, ...result });
   }
 
-  fetch(output: FetchPastOutput): void {
-    const { problems } = this.#site;
-    this.#isFetching = true;
-    this.#fetching = this.#restoring
-      .then(() => this.#fetch(output))
-      .then(
-        () => {
-          problems.worked(FETCH);
-          return true;
-        },
-        (cause: unknown) => {
-          if (!this.#isStopped) problems.missed(FETCH, cause);
-          return false;
-        },
-      );
-    void this.#fetching.then(async (hasWorked) => {
-      this.#isFetching = false;
-      await this.#looking;
-      if (!this.#isStopped) await this.look();
-      this.#host.handle({ type: "past-fetched", hasWorked: hasWorked === true });
-    });
+  async fetch({ last, apiAddress }: FetchPastOutput): Promise<void> {
+    const hasWorked = (await this.#repairer?.older.fetch(last, apiAddress)) === true;
+    await this.#looking;
+    if (!this.#host.stopping.aborted) await this.look(true);
+    this.#host.handle({ type: "past-fetched", hasWorked });
   }
 
-  async #fetch({ apiAddress, last }: FetchPastOutput): Promise<void> {
-    const { dataDir, keys } = this.#site;
-    const { files } = this;
-    const folder = files.wanted?.last === last ? files.wanted.folder : undefined;
-    if (folder === undefined) return;
-    const isStillWanted = (): Promise<boolean> => this.#isWanted(last, folder);
-    const leaf = await files.leafBefore(last + 1);
-    const draft = await this.client.chunk(apiAddress, last, (download) =>
-      draftChunk(dataDir, folder, keys.id, download, leaf),
-    );
-    if (!(await isStillWanted())) return draft.discard();
-    await dataDir.checkLately();
-    await draft.keep();
-    if (folder !== dataDir.ledgerPath) return files.handleMoved();
-    // `ledger archive` writes its note and then lists the chunks. So either it moves this one too,
-    // or its note is here by now. Otherwise the chunk could stay behind, and leave a gap.
-    if (await isStillWanted()) this.#ledger.prepend(draft.chunk);
-    else await dataDir.disk.remove(join(folder, draft.chunk.name)).catch(unlessMissing);
+  async #lookForDamage(): Promise<void> {
+    const { Repairer } = this.#site.peers ?? (await import("../repair/repairer.js"));
+    if (this.#host.stopping.aborted) return;
+    const parts = { ledger: this.#ledger, files: this.files, nodesAt: this.nodes?.nodesAt, isRestart: this.#isRestart };
+    this.#repairer ??= new Repairer(this.#site, this.#host, { ...parts, onChange: () => this.#tell() });
+    await this.#repairer.look();
   }
 
-  /** The node's chunks from before a snapshot come back once the entries after them are here. */
-  async #restoreAside(): Promise<void> {
-    const { aside } = this.files;
-    const { dataDir } = this.#site;
-    while (!this.#isStopped) {
-      await aside.removeFrom(this.#ledger.firstSeqno);
-      const chunk = aside.endingWith(this.#ledger.firstSeqno - 1);
-      if (chunk === undefined || !(await this.#isWanted(chunk.last, dataDir.ledgerPath))) return;
-      const [last] = await readChunk(chunk, chunk.last, chunk.last, 1).catch(() => []);
-      if (last === undefined || !this.#host.core.isCommittedEntry(last, chunk.last)) {
-        aside.forget(chunk);
-        throw new Error(`its copy of ${chunk.name} is damaged or gone, so it fetches that from another node`);
-      }
-      await dataDir.checkLately();
-      await aside.restore(chunk);
-      // As in `#fetch`, `ledger archive` may have begun meanwhile.
-      if (await this.#isWanted(chunk.last, dataDir.ledgerPath)) this.#ledger.prepend(chunk);
-      else await aside.setAside(chunk);
+  /** A call through the thread pool wakes several threads, so an idle node makes none. */
+  #mayHaveChanged(): boolean {
+    const { dataDir, peers } = this.#site;
+    const { path, ledgerPath, snapshotsPath, attestation, environment } = dataDir;
+    const hasArchives = peers !== undefined && this.files.held.archives.length > 0;
+    if (attestation !== undefined || hasArchives || this.#repairer?.isWaiting !== false) return true;
+    const before = this.#marks;
+    try {
+      const statusOf = (each: string) => environment.blockingDisk.statSync(each, { throwIfNoEntry: false });
+      this.#marks = [path, ledgerPath, snapshotsPath].map((each) => markOf(statusOf(each))).join();
+    } catch {
+      return true; // The look says what is wrong.
     }
-  }
-
-  /** The core and the ledger find damage in a read, and `ledger archive` when it moves a chunk. */
-  async #syncDamage(): Promise<void> {
-    const { dataDir } = this.#site;
-    dataDir.damage.isKnown ||= unlessThrown(LostPageError, () => this.#host.core.vitals.hasScrubFailed) === true;
-    await dataDir.damage.sync();
-    if (!dataDir.damage.isKnown || this.#hasToldDamage || this.#isStopped) return;
-    this.#hasToldDamage = true;
-    this.#host.handle({ type: "files-damaged", isOfState: false });
-  }
-
-  async #isWanted(last: number, folder: string): Promise<boolean> {
-    await this.files.follow();
-    const { wanted } = this.files;
-    return wanted?.last === last && wanted.folder === folder;
+    return this.#marks !== before || ++this.#quietLooks % QUIET_LOOKS_MAX === 0;
   }
 
   /** How far the archives reach is known only after the next look. */
@@ -202,7 +147,7 @@ export class PastHost {
   }
 
   #tell(): void {
-    const { held } = this.files;
+    const held = { ...this.files.held, ...this.#site.dataDir.damage.report };
     const text = JSON.stringify(held);
     if (text === this.#told) return;
     this.#told = text;

@@ -14,9 +14,10 @@ import {
 } from "@sealane/crypto";
 import { readServiceCertificate } from "@sealane/crypto/files";
 import { InputError } from "@sealane/crypto/input";
-import { LedgerSecrets } from "@sealane/ledger";
+import { decodeEntry, LedgerError, LedgerSecrets } from "@sealane/ledger";
 import { fromBase64, type NodeId, seqno, type View } from "@sealane/wire";
 import type { JoinedNetwork, NetworkNode } from "@sealane/wire/api";
+import { unlessThrown } from "../../base/errors.js";
 import type { CertificateOutput } from "../../core/log/log-output.js";
 import type { Attested } from "../../core/state/config.js";
 import {
@@ -52,7 +53,7 @@ export interface Keyring {
   /** This node's certificate, endorsed by the service, DER. */
   readonly certificate: Uint8Array;
   readonly ledgerSecrets: readonly KeptSecret[];
-  /** The nodes of the service when this node joined. */
+  /** The nodes of the service, as this node last knew them. A node that is always alone has none. */
   readonly nodes: readonly NetworkNode[];
   /** The view of the service when this node joined. */
   readonly view?: View;
@@ -197,4 +198,13 @@ export function snapshotKeysOf({ service, formerServices = [], ledgerSecrets }: 
 } {
   const serviceCertificates = [service.certificate, ...formerServices].map((der) => pemEncode("CERTIFICATE", der));
   return { secrets: new LedgerSecrets(ledgerSecrets), serviceCertificates };
+}
+
+/** @returns a function that says whether bytes are an entry with this seqno, and decrypt. */
+export function opensWith(
+  suite: CryptoSuite,
+  { ledgerSecrets }: ReadingKeys,
+): (bytes: Uint8Array, at: number) => boolean {
+  const secrets = new LedgerSecrets(ledgerSecrets);
+  return (bytes, at) => unlessThrown(LedgerError, () => decodeEntry(suite, secrets, bytes))?.seqno === at;
 }

@@ -1,17 +1,19 @@
 /** What each way to start gets, and what it returns. */
+import { pemEncode } from "@sealane/crypto";
 import { type FileLedger, inspectLedger } from "@sealane/ledger/files";
 import type { NodeState } from "@sealane/wire/api";
 import { NodeCore } from "../../core/node-core.js";
 import type { Start } from "../../core/state/config.js";
 import type { ShareDesk } from "../api/share-desk.js";
 import type { DataDir } from "../directory/data-dir.js";
+import type { Lack } from "../directory/lack.js";
 import type { NodeRecord } from "../directory/node-record.js";
 import type { NodePages } from "../directory/page-storage.js";
 import { diskWith } from "../directory/room.js";
-import type { Unread } from "../directory/scrub.js";
 import type { SnapshotStore } from "../directory/snapshot-store.js";
+import type { Asker } from "../joining/node-client.js";
 import { NodeError } from "../shared/errors.js";
-import type { Keyring, NodeKeys } from "../shared/keyring.js";
+import { type Keyring, type NodeKeys, tlsIdentity } from "../shared/keyring.js";
 import type { Problems } from "../shared/problems.js";
 import type { Settings } from "./options.js";
 
@@ -27,6 +29,8 @@ export interface Site {
   readonly pages: NodePages | undefined;
   /** Aborted when the node begins to stop. */
   readonly signal: AbortSignal;
+  /** Repairs what a start lacks, and reads the files again. It may wait for other nodes for days. */
+  readRepaired<T>(keyring: Keyring, lack: Lack, read: (continues: boolean) => Promise<T>): Promise<T>;
 }
 
 /** What a node needs to take part. The core has accepted `start`, and has done nothing else. */
@@ -35,8 +39,7 @@ export interface Beginning {
   readonly start: Start;
   readonly ledger: FileLedger;
   readonly snapshots: SnapshotStore;
-  /** Set after a start from a checkpoint or a snapshot. */
-  readonly unread?: Unread | undefined;
+  readonly isAtCheckpoint?: boolean;
   readonly core: NodeCore;
   readonly state: NodeState;
 }
@@ -52,6 +55,18 @@ export interface Untrusted {
 }
 
 export type Starter = (site: Site) => Promise<Beginning | Untrusted>;
+
+/** A trusted node, as it asks other nodes. */
+export function askerFor(
+  { settings, keys, problems }: Pick<Site, "settings" | "keys" | "problems">,
+  keyring: Keyring,
+  signal: AbortSignal,
+): Asker {
+  const { suite, standIns, environment } = settings;
+  const serviceCertificate = pemEncode("CERTIFICATE", keyring.service.certificate);
+  const identity = tlsIdentity(suite, keys, keyring.certificate);
+  return { serviceCertificate, identity, signal, problems, standIns, environment };
+}
 
 /** Makes the core. Closes the ledger if the core refuses to start from it. */
 export async function begin(site: Site, parts: Omit<Beginning, "core" | "state">): Promise<Beginning> {

@@ -1,15 +1,25 @@
 /** Starts a node again with the ledger in its directory. */
+import { LackError } from "../directory/lack.js";
 import { readBack } from "../directory/read-back.js";
 import type { Keyring } from "../shared/keyring.js";
 import { type Beginning, begin, type Site } from "./beginning.js";
 
 /**
+ * Repairs what it needs for that. A node with peers may have to wait for them.
  * @param staleMap - The indexes of this map are derived again.
  * @throws NodeError `fault` if the ledger does not verify, `data-dir-damaged`.
  */
 export async function resume(site: Site, keyring: Keyring, staleMap?: string): Promise<Beginning> {
   const { settings, keys, dataDir, pages, signal } = site;
-  const owner = { ...settings, keys, keyring, pages, signal, staleMap, hasJoined: keyring.nodes.length > 0 };
-  const { replay, ...files } = await readBack(dataDir, owner, "resume");
+  const hasJoined = keyring.nodes.some(({ id }) => id !== keys.id);
+  const owner = { ...settings, keys, keyring, pages, signal, staleMap, hasJoined };
+  // An attested node comes back as a new one, and sets a ledger aside that it cannot use.
+  const read = (continues: boolean) =>
+    readBack(dataDir, { ...owner, repairs: dataDir.attestation ? undefined : { continues } }, "resume");
+  await dataDir.damage.sync();
+  const { replay, ...files } = await read(false).catch((error: unknown) => {
+    if (!(error instanceof LackError)) throw error;
+    return site.readRepaired(keyring, error.lack, read);
+  });
   return begin(site, { ...files, keyring, start: { type: "resume", replay, nodes: keyring.nodes } });
 }

@@ -19,12 +19,10 @@ const SKIP = "take a snapshot to catch up, so it gets every entry";
 /** How often the node looks whether it still needs the snapshot that it fetches, in ms. */
 const LOOK_MS = 1_000;
 
-/** The running node. */
-export interface LateHost {
+export interface LateNode {
   readonly asker: Asker;
   readonly keyring: Keyring;
-  readonly core: { readonly replication: { readonly lastSeqno: number } };
-  stop(): Promise<void>;
+  lastSeqno(): number;
 }
 
 /**
@@ -33,14 +31,14 @@ export interface LateHost {
  */
 export async function fetchAhead(
   site: Site,
-  host: LateHost,
+  host: LateNode,
   snapshots: SnapshotStore,
-  { apiAddresses, since, bytesMax }: SkipAheadOutput,
+  { apiAddresses, since, bytesMax }: Omit<SkipAheadOutput, "type">,
 ): Promise<FetchedSnapshot | undefined> {
   const { settings, keys, dataDir, problems } = site;
   const needless = new AbortController();
   const end = (): void => needless.abort();
-  const isNeeded = (): boolean => host.core.replication.lastSeqno < since;
+  const isNeeded = (): boolean => host.lastSeqno() < since;
   const stopLooking = every(dataDir.environment.clock, LOOK_MS, () => isNeeded() || end());
   const { signal } = host.asker;
   signal.addEventListener("abort", end);
@@ -72,14 +70,14 @@ export async function fetchAhead(
  */
 export async function resumeAhead(
   site: Site,
-  host: LateHost,
+  host: Pick<LateNode, "keyring"> & { readonly state: { readonly lastSeqno: number }; stop(): Promise<void> },
   snapshots: SnapshotStore,
   fetched: FetchedSnapshot,
 ): Promise<Beginning> {
-  const { lastSeqno } = host.core.replication;
+  const { lastSeqno } = host.state;
   await host.stop();
   await snapshots.keep(fetched);
-  await setChunksAside(site.dataDir, fetched.name.seqno);
+  await setChunksAside(site.dataDir, ({ first }) => first <= fetched.name.seqno);
   const atMs = site.dataDir.environment.clock.nowMs();
   site.settings.observer?.({ type: "skipped-ahead", from: lastSeqno + 1, to: fetched.name.seqno, atMs });
   return resume(site, host.keyring);

@@ -180,7 +180,7 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
  * Leaves out what a client of an earlier release would refuse. Its header `accept` shows the
  * release. A parameter could not do that, because earlier nodes would refuse it.
  */
-function forClient(state: NodeState, accept: string | undefined): NodeState {
+export function forClient(state: NodeState, accept: string | undefined): NodeState {
   const { gap: _gap, waitsFor: _waitsFor, ...known } = state;
   if (accept === "application/json; channel=3") return known; // 0.5.0
   // Clients before 0.5.0 send no `accept` in a session, and the plain type over HTTP.

@@ -1,0 +1,124 @@
+/**
+ * Checks all files in a node's directory at once, and repairs them, for `sealane ledger repair`.
+ * The node may run meanwhile. Then only its committed entries are written, which never change.
+ */
+
+import { pemEncode } from "@sealane/crypto";
+import { readArchiveNote } from "@sealane/ledger/files";
+import { ownerProblem } from "@sealane/ledger/files/internal";
+import type { SeqnoRange } from "@sealane/ledger/internal";
+import { errorMessage } from "@sealane/wire";
+import type { NodeEvent } from "../../base/events.js";
+import { DataDir } from "../directory/data-dir.js";
+import { keylessError, survey } from "../directory/survey.js";
+import type { ArchiveStore } from "../past/archive.js";
+import { PastClient } from "../past/past-client.js";
+import { NodeError } from "../shared/errors.js";
+import { type Keyring, opensWith, tlsIdentity } from "../shared/keyring.js";
+import { Problems } from "../shared/problems.js";
+import { ChunkRepairs } from "./chunk-repairs.js";
+import { lastSignature, notedSignature } from "./last-signature.js";
+import { nodeCopies } from "./node-copies.js";
+import { checkSnapshots, copySnapshot } from "./snapshot-check.js";
+
+export interface RepairedFiles {
+  readonly isRunning: boolean;
+  readonly hasPeers: boolean;
+  /** The last entry that was checked. */
+  readonly last: number;
+  /** The entries of which no source has a good copy. */
+  readonly missing: readonly SeqnoRange[];
+  /** The damaged snapshots that no archive has. The node replaces them when it runs. */
+  readonly badSnapshots: readonly string[];
+  /** The newest snapshot that verifies. */
+  readonly snapshot: { readonly name: string; readonly seqno: number } | undefined;
+  /** Says why each source that has failed cannot be used. */
+  readonly silent: readonly string[];
+}
+
+/**
+ * @param observer - Hears of each repair, and of a node that sends wrong entries.
+ * @throws NodeError if the directory holds no node with keys, and the errors of the disk.
+ */
+export async function repairFiles(
+  path: string,
+  archives: readonly ArchiveStore[],
+  observer: (event: NodeEvent) => void,
+): Promise<RepairedFiles> {
+  const dataDir = new DataDir(path, observer);
+  const { suite } = dataDir.environment;
+  const held = await survey(dataDir);
+  if (held.type === "keyless") throw keylessError(dataDir, held.name);
+  if (held.type === "attested")
+    throw new NodeError("bad-attestation", "Only an attested node has its keys. Start it with --archive and a backup.");
+  if (held.type !== "node" || held.keyring === undefined)
+    throw new NodeError("data-dir-empty", `${path} holds no ledger. Name the directory of a node, or a folder.`);
+  const { keys, keyring } = held;
+  const problem = await ownerProblem(path);
+  if (problem !== undefined) throw new NodeError("data-dir-damaged", problem);
+  const isRunning = await dataDir.claim().then(
+    () => false,
+    (error: unknown) => (error instanceof NodeError && error.code === "data-dir-in-use" ? true : Promise.reject(error)),
+  );
+  const { signal } = new AbortController();
+  const serviceCertificate = pemEncode("CERTIFICATE", keyring.service.certificate);
+  const client = new PastClient(() => ({
+    serviceCertificate,
+    identity: tlsIdentity(suite, keys, keyring.certificate),
+    signal,
+  }));
+  const others = keyring.nodes.filter(({ id, status }) => id !== keys.id && status === "trusted");
+  const nodes = nodeCopies(client)(others.map(({ apiAddress }) => apiAddress));
+  const { folders } = await readArchiveNote(dataDir.ledgerPath, dataDir.disk).catch(() => ({ folders: [] }));
+  const parts = { dataDir, problems: new Problems(observer), signal, owner: `repair-${keys.id}`, nodes: () => nodes };
+  const repairs = new ChunkRepairs({ ...parts, archives, isOwn: opensWith(suite, keyring) });
+  try {
+    const repaired = await repairAll(dataDir, keyring, repairs, [...archives, ...folders], isRunning);
+    const silent = [...repairs.silent].map(([name, error]) => `${name} cannot be used: ${errorMessage(error)}`);
+    return { ...repaired, isRunning, hasPeers: others.length > 0, silent };
+  } finally {
+    client.close();
+    await dataDir.release();
+  }
+}
+
+async function repairAll(
+  dataDir: DataDir,
+  keyring: Keyring,
+  repairs: ChunkRepairs,
+  archives: readonly (string | ArchiveStore)[],
+  isRunning: boolean,
+): Promise<Pick<RepairedFiles, "last" | "missing" | "badSnapshots" | "snapshot">> {
+  const { damage, ledgerPath, disk, environment } = dataDir;
+  await damage.sync();
+  const record = await dataDir.requireHardState();
+  if (!isRunning) await dataDir.repair(record);
+  const parts = {
+    dataDir,
+    own: repairs.chunks.own,
+    others: repairs.begin(),
+    opens: opensWith(environment.suite, keyring),
+  };
+  const committed = { seqno: record.commitSeqno };
+  const top = isRunning
+    ? ((await notedSignature(parts, record, committed)) ?? committed)
+    : await lastSignature(parts, record);
+  await repairs.repair([{ first: 1, last: top.seqno }], top);
+  // The only node of a service has lost what it once had, unless that was archived.
+  const [oldest] = await repairs.chunks.own.list(Number.POSITIVE_INFINITY);
+  const front = Math.max(record.first ?? Number.POSITIVE_INFINITY, (await readArchiveNote(ledgerPath, disk)).last + 1);
+  const last = Math.min(top.seqno, (oldest?.first ?? Number.POSITIVE_INFINITY) - 1);
+  if (record.hasPeers === false && front <= last) await repairs.repair([{ first: front, last }], top, front);
+
+  const check = () => checkSnapshots(dataDir, keyring, Math.max(top.seqno, record.commitSeqno), (read) => read());
+  const before = await check();
+  const noted = Math.min(damage.state.snapshot, top.seqno);
+  const lost = [...before.bad.map(({ seqno }) => seqno), ...(noted > (before.good[0]?.seqno ?? 0) ? [noted] : [])];
+  for (const seqno of new Set(lost)) await copySnapshot(dataDir, keyring, archives, { first: seqno, last: seqno });
+  const { good, bad } = lost.length === 0 ? before : await check();
+  damage.state.lostSnapshot = Math.max(0, ...lost.filter((at) => good.every(({ seqno }) => seqno !== at)));
+  await damage.save();
+  const { missing, lostSnapshot } = damage.state;
+  const gone = lostSnapshot > 0 && bad.length === 0 ? [`the snapshot at entry ${lostSnapshot}`] : [];
+  return { last: top.seqno, missing, badSnapshots: [...bad.map(({ name }) => name), ...gone], snapshot: good[0] };
+}
