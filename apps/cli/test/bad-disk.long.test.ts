@@ -58,17 +58,18 @@ test("a flipped bit on one of two nodes that have some writes loses none of them
   await settledNodes(...nodes);
   for (const node of nodes) expect(await heldBy(node, 8)).toEqual(written);
   expect(early).toBe("refused");
-  expect(waiting).toEqual({ code: 1, stdout: expect.stringMatching(/^service: .*may have lost entries.*^gap: /ms) });
+  expect(waiting).toEqual({ code: 1, stdout: expect.stringMatching(/waits for other nodes/) });
   await expect.poll(() => statusOf(damaged)).toMatchObject({ code: 0 });
   await damaged.stop();
-  expect((await damaged.end).stderr).toMatch(/cannot vote like the other nodes.*can vote like the other nodes again/s);
+  expect((await damaged.end).stderr).toMatch(
+    /cannot take part .* it needs entry \d+.*repaired ledger_1 from the node/s,
+  );
 });
 
-test.each([
-  ["value", /cannot read an entry of its ledger: entry \d+ in ledger_\d+\S* is damaged/],
-  // Only the next signature shows this damage, and only to the backup.
-  ["flags", /cannot pass its entries to node \w+: that node keeps refusing/],
-] as const)("a flipped bit in the %s of an entry on the primary stops no lagging backup", LONG, async (field, says) => {
+// Only the next signature shows damage of the flags, and only to the backup.
+const FIELDS = ["value", "flags"] as const;
+
+test.each(FIELDS)("a flipped bit in the %s of an entry on the primary stops no lagging backup", LONG, async (field) => {
   const [count, bytes] = [120, 100_000];
   const [a, b, c] = await service();
   await c.stop();
@@ -86,9 +87,9 @@ test.each([
   expect(await received()).toBeLessThan(bytesMax);
   await settledNodes(a, b, lagging);
   expect(await heldBy(lagging, count)).toEqual(written);
-  if (field === "value") await expect.poll(async () => (await a.client.state()).role).toBe("backup");
+  await expect.poll(async () => (await sealane(["ledger", "verify", a.dataDir])).code).toBe(0);
   await a.stop("SIGKILL");
-  expect((await a.end).stderr).toMatch(says);
+  expect((await a.end).stderr).toMatch(/repaired ledger_\d+\S* from the node at/);
 });
 
 test("a backup whose directory has gone back gets its entries again, and helps to commit", LONG, async () => {

@@ -53,14 +53,11 @@ test.each(["with", "without"])("%s a page file, status fails from the discovery 
   expect(JSON.parse((await status("--json")).out).ok).toBe(false);
   await node.stop();
 
-  // From here on, only the note can tell of the damage.
-  await flip();
+  // The node knows of the damage from its start, and finds out by itself when it is gone.
   const again = await resumed(options);
-  expect(await again.status()).toMatchObject({ code: 1, out: expect.stringContaining('delete its file "damaged"') });
-  await again.node.stop();
-  await rm(join(options.dataDir, "damaged"));
-  const repaired = await resumed(options);
-  expect(await repaired.status()).toMatchObject({ code: 0, out: expect.stringContaining("whole on 1 of 1 node") });
+  expect(await again.status()).toMatchObject({ code: 1, out: expect.stringContaining("sealane ledger repair") });
+  await flip();
+  await expect.poll(again.status).toMatchObject({ code: 0, out: expect.stringContaining("whole on 1 of 1 node") });
 });
 
 test("ledger archive makes room all the same, but fails and names the chunk", async () => {
@@ -72,10 +69,10 @@ test("ledger archive makes room all the same, but fails and names the chunk", as
   }
   expect(await readFile(join(dir, "archive", name))).toEqual(bytes);
   const { status } = await resumed(options);
-  expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
+  await expect.poll(status).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
 });
 
-test("status fails after a start has skipped a damaged snapshot", async () => {
+test("a start that has skipped a damaged snapshot takes another one", async () => {
   const { options, flip } = await damagedNode();
   await flip();
   const folder = join(options.dataDir, "snapshots");
@@ -87,13 +84,13 @@ test("status fails after a start has skipped a damaged snapshot", async () => {
     err: expect.stringMatching(`${name} is damaged.*move it elsewhere`),
   });
   const { status } = await resumed(options);
-  expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
+  await expect.poll(status).toMatchObject({ code: 0, out: expect.stringContaining(`repaired ${name}`) });
+  expect(await command("ledger", "verify", options.dataDir)).toMatchObject({ code: 0 });
 });
 
 test("status fails soon after a running node has lost an older chunk", async () => {
   const { options, flip } = await damagedNode();
   await flip();
-  // Without a checkpoint or a snapshot, a start leaves nothing for the scrub.
   const folder = join(options.dataDir, "ledger");
   for (const name of ["pages.cache", "snapshots"]) await rm(join(options.dataDir, name), { recursive: true });
   const { node, status } = await resumed(options);
@@ -104,7 +101,7 @@ test("status fails soon after a running node has lost an older chunk", async () 
   const [, second] = (await readdir(folder)).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
   await rm(join(folder, second));
   await vi.waitFor(
-    async () => expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("NOT WHOLE") }),
+    async () => expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") }),
     60_000,
   );
 });

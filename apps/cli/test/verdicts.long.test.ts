@@ -88,7 +88,9 @@ const DAMAGES: Record<string, (dataDir: string) => Promise<unknown>> = {
   "may be damaged": (dataDir) => damageEnd(dataDir, 1, (bytes, offset) => bytes.fill(0, offset)),
   hole: makeHole,
   async "hole, as a gap"(dataDir) {
-    await makeHole(dataDir);
+    const name = (await readdir(join(dataDir, "ledger"))).find((each) => /^ledger_\d+$/.test(each));
+    await damageEntry(join(dataDir, "ledger"), (await new DataDir(dataDir).readHardState()).durable.seqno, "tag");
+    await utimes(join(dataDir, "ledger", name), 0, 0);
     await (await startNode({ dataDir, service: { type: "resume" } })).stop();
   },
   async corrupt(dataDir) {
@@ -103,11 +105,12 @@ async function started(dataDir: string, type: "resume" | "recover"): Promise<str
   const ledger = join(dataDir, "ledger");
   const before = await contentsOf(ledger);
   const node = await startNode({ dataDir, service: { type } }).catch(() => undefined);
+  const waits = node?.state().phase === "pending";
   await node?.stop();
   const after = await contentsOf(ledger);
-  if (node === undefined) {
+  if (node === undefined || waits) {
     expect(digestsOf(after)).toEqual(digestsOf(before));
-    return "fails";
+    return waits ? "waits" : "fails";
   }
   const [name, last] = [...before].find(([each]) => /^ledger_\d+$/.test(each));
   const now = [...after].find(([each]) => each === name || each.startsWith(`${name}-`))[1];
@@ -165,7 +168,10 @@ test.each([1, 3])("without both copies of its record, no command trusts a ledger
   const last = (await readdir(join(dataDir, "ledger"))).find((name) => /^ledger_\d+$/.test(name));
   // The rest looks whole.
   for (const name of ["state.json", "state.copy.json", `ledger/${last}`]) await rm(join(dataDir, name));
-  for (const column of columns) expect([column, await COMMANDS[column](dataDir, nodes)]).toEqual([column, "fails"]);
+  for (const column of columns) {
+    const cell = nodes > 1 && column.startsWith("start") ? "waits" : "fails";
+    expect([column, await COMMANDS[column](dataDir, nodes)]).toEqual([column, cell]);
+  }
   await ok("ledger", "verify", join(dataDir, "ledger"));
   const keys = ["--secrets", join(root, `${nodes}.json`), "--service-cert", join(dataDir, "service.pem")];
   const restore = ["restore", dataDir, "--data-dir", `${dataDir}-new`, "--embedded", ...keys];
@@ -180,7 +186,10 @@ test.each([[[]], [["node.copy.json", "node.copy.private.json"]]])(
     await cp(join(root, "3", "node1"), dataDir, { recursive: true });
     for (const name of ["state.json", "state.copy.json", "ledger", "snapshots", "pages.cache", ...more])
       await rm(join(dataDir, name), { recursive: true, force: true });
-    await expect(startNode({ dataDir, service: { type: "resume" } })).rejects.toThrow(/state\.json .*is missing/);
+    const node = await startNode({ dataDir, service: { type: "resume" } });
+    expect(node.state()).toMatchObject({ phase: "pending", gap: true });
+    await node.stop();
+    expect(await readdir(dataDir)).not.toContain("state.json");
   },
 );
 
@@ -194,12 +203,12 @@ test.each([1, 3])("a node killed before its first copies reports no damage (%i n
   const start = async () => {
     for (const name of copies) await rm(join(dataDir, name), { force: true });
     const told = [];
-    const observer = (event) => event.type === "problem" && event.why && told.push(event.what);
+    const observer = (event) => event.type === "repaired" && told.push(event.what);
     await (await startNode({ dataDir, service: { type: "resume" }, observer })).stop();
-    return told.filter((what) => what.startsWith("trust"));
+    return told;
   };
   expect(await start()).toEqual([]);
-  expect(await start()).toEqual(expect.arrayContaining(copies.map((name) => `trust its file ${name}`)));
+  expect(await start()).toEqual(expect.arrayContaining(copies));
 });
 
 test("a flipped bit in the tag of the last signature passes no command, and the way out works", async () => {

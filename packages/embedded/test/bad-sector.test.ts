@@ -82,7 +82,7 @@ test("an idle folder that finds damage saves its values in one snapshot, and a b
   await ledger.put("later", textOf("later"));
   await ledger.close();
   const restarted = await opened(folder, options);
-  await expect.poll(() => said()[1], { timeout: 30_000 }).toMatch(/its older entries: .* is damaged/);
+  await expect.poll(() => said()[1], { timeout: 30_000 }).toMatch(/ledger_1-.* is damaged .* the entries \d+ to \d+/);
   await restarted.close();
   expect(await snapshots()).toHaveLength(1);
 

@@ -198,7 +198,7 @@ test("a program without an observer is warned of a new page file, and of damage 
   const chunk = join(folder, "ledger", (await readdir(join(folder, "ledger"))).sort()[0]);
   await overwrite(chunk, 60_000, Buffer.alloc(8));
   const ledger = await opened(folder, { cacheBytes });
-  await expect.poll(() => warn.mock.calls[1]?.[0]).toContain(`${chunk} is damaged`);
+  await expect.poll(() => warn.mock.calls[1]?.[0]).toContain("ledger_1 is damaged");
   await expectRound(ledger, 2);
 });
 

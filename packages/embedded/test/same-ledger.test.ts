@@ -117,7 +117,7 @@ test("a folder continues with one damaged copy of each file, and the next `open`
     const again = await opened(folder);
     expect((await again.get("b")).value).toBe(2);
     expect(readFileSync(paths[0])).toEqual(keys);
-    const named = warn.mock.calls.map(([text]) => join(folder, /trust its file (\S+):/.exec(text)[1]));
+    const named = warn.mock.calls.map(([text]) => join(folder, /has repaired (\S+) from/.exec(text)[1]));
     expect(named.sort()).toEqual(paths.sort());
   }
 });

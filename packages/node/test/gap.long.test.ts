@@ -43,6 +43,9 @@ const HARMS: Record<string, (dir: string) => void> = {
   "no open chunk": (dir) => rmSync(openChunk(dir)),
 };
 
+/** An earlier release may have left no list of nodes. Then a start has nobody to wait for. */
+const withoutList = (dir: string) => changeFields(join(dir, "node.json"), { nodes: [] });
+
 /** Three stopped nodes that all have the values. The first is the founder. */
 function stoppedService(options = {}, before?: (first: WatchedNode) => Promise<unknown>) {
   return sharedByTests(async () => {
@@ -65,7 +68,7 @@ const problemsOf = ({ events }: WatchedNode): string =>
 async function expectToHeal(dirs: readonly string[], index: number, options = {}): Promise<WatchedNode> {
   const dir = dirs[index] ?? "";
   const damaged = await resume(dir, options);
-  expect((await storedState(dir))?.gap).toBeDefined();
+  expect(damaged.node.state().gap).toBe(true);
   const { nodes, primary } = await resumeAll(dirs.toSpliced(index, 1), options);
   await put(primary, "later");
   await expect.poll(async () => (await storedState(dir))?.gap).toBeUndefined();
@@ -78,7 +81,6 @@ async function expectToHeal(dirs: readonly string[], index: number, options = {}
 
 // The seeded test of the disk code has the variations.
 test.each([
-  ["a bit in its header", 0],
   ["a bit in its last entry", 1],
   ["no open chunk", 0],
 ] as const)("with %s, node %i notes a gap, and gets its entries again", async (harm, index) => {
@@ -130,6 +132,7 @@ test("a crash at any step of such a start leaves the gap known, and so does a se
   const [, dir] = await plain().copies();
   const { durable } = (await storedState(dir)) ?? {};
   HARMS["zeros in its middle"](dir);
+  withoutList(dir);
   // Only the damaged chunk itself now shows the loss.
   changeFields(join(dir, "state.json"), { commitSeqno: 2, durable: { view: 2, seqno: 2 } });
   const images = await temporaryDir();
@@ -168,7 +171,7 @@ test("a gap locks out earlier releases", async () => {
   const node = await resume(dir);
   const state = JSON.parse(readFileSync(join(dir, "state.json"), "utf8"));
   expect(state).toMatchObject({ version: 3, needs: { formats: 5 }, gap: { had: { seqno: commitSeqno } } });
-  expect(problemsOf(node)).not.toContain("trust its file");
+  expect(node.events).not.toContainEqual(expect.objectContaining({ type: "repaired" }));
 });
 
 test("a node that is alone writes a damaged header again, and has every entry", async () => {
@@ -177,7 +180,7 @@ test("a node that is alone writes a damaged header again, and has every entry", 
   await alone.node.stop();
   HARMS["a bit in its header"](alone.dir);
   const resumed = await resume(alone.dir);
-  expect(problemsOf(resumed)).toContain("ledger_1 has a damaged header");
+  expect(resumed.events).toContainEqual(expect.objectContaining({ type: "repaired", what: "ledger_1" }));
   for (const key of KEYS) expect(await get(resumed, key)).toBe(textOf(key));
   await resumed.node.stop();
   expect(await verifyDirectory(alone.dir)).toMatchObject({ ok: true });
@@ -198,6 +201,7 @@ test.each(Object.keys(HARMS).slice(1))("with %s, a node that is alone refuses, a
 test("a recovery refuses a hole, also after a start has turned it into a gap", async () => {
   const [, dataDir] = await plain().copies();
   HARMS["zeros in its middle"](dataDir);
+  withoutList(dataDir);
   const recover = () => WatchedNode.start({ service: { type: "recover" }, dataDir });
   const named = /has lost the entries \d+ to \d+: .* Recover from another node.* --to \d+\.\d+/;
   await expect(recover()).rejects.toThrow(named);

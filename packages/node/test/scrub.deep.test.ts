@@ -1,40 +1,24 @@
-/** The check of what a start from a checkpoint does not read, on the files of a real node. */
-import { cp, mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+/** The check of all files, on those of a real node. */
+import { mkdir, readdir, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
+import { entriesFrom } from "@sealane/ledger";
+import { ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { recordsApp } from "../src/app/records-app.js";
 import { DataDir } from "../src/host/directory/data-dir.js";
 import { NodePages } from "../src/host/directory/page-storage.js";
-import { readBack } from "../src/host/directory/read-back.js";
-import { scrub } from "../src/host/directory/scrub.js";
 import { survey } from "../src/host/directory/survey.js";
+import { repairFiles } from "../src/host/repair/repair-files.js";
 import { Problems } from "../src/host/shared/problems.js";
-import { chunkOf, withPast } from "./past-world.js";
-import { found, joined, leaderOf, put, resume } from "./support.js";
+import { archive, chunkOf, holdingOf, OPTIONS, problemsOf, until, withPast } from "./past-world.js";
+import { copyOf, found, joined, put, resume, verifyDirectory } from "./support.js";
 
 const cacheBytes = 16_384;
-const DAMAGED = expect.stringContaining("is damaged");
+const QUICK = { ...OPTIONS, scrubEveryMs: 200 };
 
-async function started(path) {
-  const dataDir = new DataDir(path);
-  const { keys, keyring } = await survey(dataDir);
-  const pages = new NodePages(dataDir, suite, keys.keyPair.privateKey, cacheBytes, new Problems());
-  const { ledger, unread } = await readBack(dataDir, { suite, app: recordsApp, keys, keyring, pages }, "resume");
-  onTestFinished(() => ledger.close().then(() => pages.close()));
-  async function run(chance) {
-    const failures = scrub({ suite, dataDir, keyring, ledger }, unread, () => chance, new AbortController().signal);
-    const messages = [];
-    for await (const { cause } of failures) messages.push(cause.message);
-    return messages;
-  }
-  return { ledger, unread, run };
-}
-
-async function flip(path, placeIn) {
+async function flip(path, at) {
   const bytes = await readFile(path);
-  bytes[placeIn(bytes)] ^= 1;
-  await writeFile(path, bytes);
+  await writeFile(path, bytes.with(at, bytes.at(at) ^ 1));
 }
 
 test("a node leaves the page file alone once another machine has taken its directory", async () => {
@@ -50,91 +34,74 @@ test("a node leaves the page file alone once another machine has taken its direc
   expect(await readFile(join(dir, "pages.cache"), "utf8")).toBe("of the other machine");
 });
 
-test("a scrub passes intact files, and finds one bit in the snapshot or in any entry", async () => {
-  const first = await found({ cacheBytes, snapshotEvery: 10 });
-  for (let count = 0; first.node.state().snapshots.last === 0; count++) await put(first, `early-${count}`);
+test("a check passes intact files, and names exactly the entry with one wrong bit", async () => {
+  const { first } = await withPast();
   await first.node.stop();
-  const second = await resume(first.dir, { cacheBytes });
-  await second.node.ready;
-  for (let count = 0; count < 6; count++) await put(second, `late-${count}`);
-  await second.node.stop();
-
-  const { ledger, unread, run } = await started(first.dir);
-  const { snapshot, last } = unread;
-  const entries = await ledger.read(1, last.seqno);
-  expect(entries.length).toBeGreaterThan(snapshot.seqno + 12);
-  const chances = [0, 0.5, 0.99];
-  expect(await Promise.all(chances.map(run))).toEqual([[], [], []]);
-
-  const damages = entries.map((entry, index) => [
-    ledger.filesAfter(index)[0].path.slice(first.dir.length),
-    (bytes) => bytes.indexOf(entry) + (index % 2 === 0 ? 10 : entry.length - 1),
-  ]);
-  damages.push([join("snapshots", snapshot.name), (bytes) => bytes.length >> 1]);
-  await Promise.all(
-    damages.map(async ([name, placeIn], index) => {
-      const copy = `${first.dir}-${index}`;
-      onTestFinished(() => rm(copy, { recursive: true }));
-      await cp(first.dir, copy, { recursive: true });
-      const other = await started(copy);
-      await flip(join(copy, name), placeIn);
-      const messages = await Promise.all(chances.map(other.run));
-      expect(messages).toEqual(chances.map(() => [DAMAGED]));
-      for (const [message] of messages) expect(message).toContain(join(copy, name));
-    }),
-  );
-
-  // Neither one damage nor the name of a later snapshot hides another damage.
-  for (const [name, placeIn] of [damages[0], damages.at(-1)]) await flip(join(first.dir, name), placeIn);
+  const check = (dir) => repairFiles(dir, [], () => {});
+  const { last, ...whole } = await check(first.dir);
+  expect(whole).toMatchObject({ missing: [], badSnapshots: [] });
+  for await (const { seqno, file, offset, bytes } of entriesFrom(ledgerDirectory(join(first.dir, "ledger")), 1)) {
+    if (seqno >= last) break;
+    const copy = await copyOf(first.dir);
+    await flip(join(copy, "ledger", file), offset + [1, 3, 10, 25, 33, bytes.length - 1][seqno % 6]);
+    expect((await check(copy)).missing).toEqual([{ first: seqno, last: seqno }]);
+  }
+  // The name of a later snapshot hides no damage.
+  await flip(join(first.dir, "snapshots", whole.snapshot.name), 500);
   await writeFile(join(first.dir, "snapshots", "snapshot_9000_9001.committed"), "");
-  expect(await Promise.all(chances.map(run))).toEqual(chances.map(() => [DAMAGED, DAMAGED]));
-});
+  expect((await check(first.dir)).badSnapshots).toEqual([whole.snapshot.name]);
+}, 240_000);
 
-test("a scrub names a chunk that the system cannot read, and the ledger stays usable", async () => {
-  const first = await found({ cacheBytes });
-  for (let count = 0; count < 6; count++) await put(first, `key-${count}`);
-  await first.node.stop();
-  const { ledger, run } = await started(first.dir);
-  const [{ path }] = ledger.filesAfter(0);
-  await rename(path, `${path}.ignored`);
-  await mkdir(path);
-  expect(await run(0)).toEqual([expect.stringContaining(`${path} cannot be read`)]);
-  await ledger.flush();
-});
-
-test("a scrub names the chunk with a hole, also after a read that began before it", async () => {
-  const { first, lease } = await withPast({ cacheBytes });
-  await first.node.stop();
-  const { run } = await started(first.dir);
-  const path = join(first.dir, "ledger", await chunkOf(join(first.dir, "ledger"), lease));
-  await writeFile(path, (await readFile(path)).fill(0, 8, 520));
-  expect((await run(0)).map((message) => message.split(" is damaged")[0])).toEqual([path]);
+test("the scrub names a chunk that the system cannot read, and the ledger stays usable", async () => {
+  const { first, lease } = await withPast(QUICK);
+  const name = await chunkOf(join(first.dir, "ledger"), lease);
+  await rename(join(first.dir, "ledger", name), join(first.dir, name));
+  await mkdir(join(first.dir, "ledger", name));
+  await until(() => holdingOf(first).damaged);
+  expect(problemsOf(first).join()).toContain(`${name} is damaged`);
+  await put(first, "later");
 });
 
 test("a lack of file descriptors is no damage", async () => {
-  const first = await found({ cacheBytes });
-  for (let count = 0; count < 6; count++) await put(first, `key-${count}`);
-  await first.node.stop();
-  const { ledger, run } = await started(first.dir);
-  const error = new Error("the disk refuses it", { cause: Object.assign(new Error(), { code: "EMFILE" }) });
-  const probe = vi.spyOn(ledger, "probe").mockRejectedValueOnce(error).mockRejectedValueOnce(error);
-  expect(await run(0)).toEqual([]);
-  expect(probe.mock.calls.length).toBeGreaterThan(2);
+  const { first } = await withPast(QUICK);
+  const { open } = nodeDisk;
+  let refused = 0;
+  const spy = vi.spyOn(nodeDisk, "open").mockImplementation((path, ...rest) => {
+    if (!path.endsWith(".committed") || !path.includes("ledger_") || refused++ >= 10) return open(path, ...rest);
+    return Promise.reject(Object.assign(new Error("EMFILE"), { code: "EMFILE" }));
+  });
+  onTestFinished(() => spy.mockRestore());
+  await until(() => {
+    expect(holdingOf(first).damaged).toBeUndefined();
+    return refused > 20;
+  });
+  expect(holdingOf(first).repairs).toBeUndefined();
 });
 
-test("a primary that finds damage hands over, and takes no snapshot of its own", async () => {
-  const options = { cacheBytes, electionTimeoutMs: 1_000 };
-  const first = await found(options);
-  const second = await joined(first, options);
-  // A start would notice damage in the open chunk. So these writes fill a chunk.
-  for (let count = 0; count < 8; count++) await put(await leaderOf([first, second]), "key", `${count}`.repeat(900_000));
-  await Promise.all([first.node.stop(), second.node.stop()]);
-  await flip(join(first.dir, "ledger", await chunkOf(join(first.dir, "ledger"), "2.1")), () => 1_000);
+test("the scrub covers the node's own archive, and repairs a chunk there", async () => {
+  const { first, lease } = await withPast(QUICK);
+  const second = await joined(first, OPTIONS);
+  await until(() => holdingOf(second)?.first === 1);
+  const folder = await archive(first);
+  const path = join(folder, await chunkOf(folder, lease));
+  const good = await readFile(path);
+  await flip(path, good.length >> 1);
+  await until(() => holdingOf(first).repairs);
+  expect((await readFile(path)).equals(good)).toBe(true);
+  expect((await readdir(folder)).filter((name) => !name.endsWith(".committed"))).toEqual([]);
+});
 
-  // The healthy node would wait for minutes before it stood for election by itself.
-  const damaged = await resume(first.dir, options);
-  const healthy = await resume(second.dir, { cacheBytes, electionTimeoutMs: 300_000 });
-  await healthy.until(() => healthy.node.state().role === "primary");
-  await put(healthy, "later");
-  expect([damaged.node.vitals.hasScrubFailed, damaged.node.state().snapshots.last]).toEqual([true, 0]);
+test("a node that began at a snapshot starts without any, and gets one from another node", async () => {
+  const { first } = await withPast();
+  const second = await joined(first, OPTIONS);
+  await until(() => holdingOf(second)?.first === 1);
+  await put(first, "later");
+  await second.node.stop();
+  await archive(second);
+  for (const name of await readdir(join(second.dir, "snapshots"))) await flip(join(second.dir, "snapshots", name), 500);
+  const again = await resume(second.dir, OPTIONS);
+  await put(first, "after");
+  await until(() => holdingOf(again)?.repairs && !holdingOf(again).damaged);
+  await again.node.stop();
+  expect(await verifyDirectory(second.dir)).toMatchObject({ ok: true });
 });

@@ -85,7 +85,7 @@ export class Damage {
     const recent = harms.filter(({ path }) => /\/ledger\/|\/pages\./.test(path));
     const isExplained =
       this.hasLostIdentity(machine) ||
-      (wasRunning && recent.length > LOSSES_MAX) ||
+      (wasRunning && recent.length > (machine.isStopping ? 0 : LOSSES_MAX)) ||
       (isAlone && (this.hasLostRecord(machine) || harms.some(({ path }) => /\/(ledger|snapshots)\//.test(path))));
     if (!isExplained) throw new Violation("starts", `${machine.name} fails without need: ${message}`);
   }

@@ -39,7 +39,8 @@ export class Machine {
   readonly disk = new VirtualDisk();
   /** Set once the node has started, until its process ends. */
   node: RunningNode | undefined;
-  starts = 0;
+  /** It was told to stop, so it repairs nothing. */
+  isStopping = false;
   /** Hears why a node has refused to start, or has stopped by itself. */
   onFailed: (error: unknown, wasRunning: boolean) => void = () => {};
   onEvent: (event: NodeEvent) => void = () => {};
@@ -86,7 +87,7 @@ export class Machine {
     const { time, options: shared, signal, tell } = this.#world;
     const clock = time.newProcess();
     this.#process = clock;
-    this.starts += 1;
+    this.isStopping = false;
     const [node, api] = [1, 2].map((port) => ({ host: this.name, port }));
     const observer = (event: NodeEvent): void => this.#observe(event);
     const options = { ...shared, dataDir: DATA_DIR, service, observer, observeTraffic: false, signal };

@@ -72,8 +72,10 @@ function kill(scene: Scene): void {
 /** The process may take a while to end. */
 async function stop(scene: Scene): Promise<void> {
   const { random, time, tell } = scene.world;
-  const { name, node } = random.pick(scene.machines);
+  const machine = random.pick(scene.machines);
+  const { name, node } = machine;
   if (node === undefined) return;
+  machine.isStopping = true;
   tell(`${name} is told to stop`);
   await time.within(random.pick([2, 1_000]), node.stop());
 }

@@ -8,7 +8,8 @@ test("nodes on faulty disks keep every rule, and meet each kind of case", async 
   expect(output).toContain("150 of 150 runs kept every rule");
   expect(status).toBe(0);
   const cases = ["damages", "power cuts", "gaps", "backups", "backups that fail", "restores", "recoveries"];
-  for (const what of [...cases, "refused recoveries", "services that wait for a damaged node"])
+  const repairs = ["repairs", "crashes in a repair", "services that have repaired themselves"];
+  for (const what of [...cases, ...repairs, "refused recoveries", "services that wait for a damaged node"])
     expect(output).toMatch(new RegExp(`^ *[1-9]\\d*  ${what}$`, "m"));
 }, 900_000);
 

@@ -2,6 +2,7 @@
 import type { Fault } from "../../../packages/sim/test/mutants/plant.js";
 
 const HOST = "node/src/host/directory";
+const REPAIR = "node/src/host/repair";
 
 function fault(
   name: string,
@@ -34,8 +35,8 @@ export const DISK_FAULTS: readonly Fault[] = [
   ]),
   fault("gap not stored", "a second restart forgets the gap", [
     `${HOST}/state-file`,
-    "signed, gap, sequence:",
-    "signed, sequence:",
+    "isClosed, gap, sequence:",
+    "isClosed, sequence:",
   ]),
   fault("new chunk not noted", "a start does not miss a last chunk that was deleted", [
     `${HOST}/storage`,
@@ -63,9 +64,34 @@ export const DISK_FAULTS: readonly Fault[] = [
     'handleRead, "elsewhere");',
   ]),
   fault("scrub skips entries", "damage of old entries stays unseen", [
-    `${HOST}/scrub`,
-    "if (from > to.seqno) return to;",
-    "if (from > 0) return to;",
+    `${REPAIR}/scrub`,
+    "state.next = place.first - 1;",
+    "state.next = 0;",
+  ]),
+  fault("scrub skips snapshots", "a damaged snapshot stays", [
+    `${REPAIR}/scrub`,
+    "for (const { seqno } of bad) damage.loseSnapshot(seqno);",
+    "",
+  ]),
+  fault("repair takes any copy", "an entry is not compared with its signed hash", [
+    "ledger/src/chunks/rebuild",
+    "each !== undefined && equalBytes(each.leaf, leaf)",
+    "each !== undefined",
+  ]),
+  fault("table not repaired", "a file counts as whole if its entries are", [
+    `${REPAIR}/chunk-check`,
+    "differenceOf(right, had);",
+    "differenceOf(right.slice(0, -1), had);",
+  ]),
+  fault("start does not wait", "nodes that are all damaged cut off what the others need", [
+    "node/src/host/start/repair",
+    "lack.cuts === true &&",
+    "false &&",
+  ]),
+  fault("aside files not sent", "a good entry after the cut helps no other node", [
+    "node/src/host/past/sent-entries",
+    "return good.length > 0 ? good : salvaged(from, through, bytesMax);",
+    "return good;",
   ]),
   fault("pages not synced", "a checkpoint rests on pages that a power cut loses", [
     `${HOST}/page-storage`,

@@ -68,7 +68,7 @@ export interface Archived {
 
 /**
  * Moves committed chunks to another directory, if all their entries are covered by the oldest
- * committed snapshot. Then it checks them there, so look at `damage` in the result.
+ * committed snapshot. It checks them first, so look at `damage` in the result.
  * @param directory - The directory of the ledger.
  * @param target - Created if it is missing.
  * @throws {LedgerError} Nothing was moved if the code is one of these: `no-snapshot`;
@@ -105,9 +105,10 @@ export async function archiveBelow(directory: string, target: string, options: A
     const { dryRun = false } = options;
     let old = await listOld();
     await readArchiveNote(directory, disk); // A damaged note would stop the run half way.
+    // The check comes first, so a run that is interrupted has moved nothing unchecked.
+    const damage = await damageIn(options.suite, { disk, folder: directory, chunks: old }, ledger);
     if (!dryRun) await disk.makeDirectory(target);
     if (!dryRun && old.length > 0) old = await moveAll(disk, paths, first - 1, listOld);
-    const damage = await damageIn(options.suite, { disk, folder: dryRun ? directory : target, chunks: old }, ledger);
     return { moved: old.map(({ name }) => name), firstSeqno: first, snapshot, ...(damage && { damage }) };
   });
 }

@@ -102,11 +102,10 @@ export interface ScanLedgerOptions extends OpenLedgerOptions {
 interface TakenDamage {
   /** The entries up to this one are committed. A later missing file is a hole in the tail. */
   readonly committed: number;
-  /**
-   * Give this if other nodes will send again what the repair removes. Then the kept files are aside,
-   * and a bad sector counts as damage. It is the argument of `aroundBadSectors`.
-   */
-  readonly onRefused?: (() => Promise<void>) | undefined;
+  /** Other nodes will send again what the repair removes, so the kept files are only aside. */
+  readonly hasPeers: boolean;
+  /** With this, a bad sector in the tail counts as damage. `aroundBadSectors` explains it. */
+  readonly onRefused: (() => Promise<void>) | undefined;
 }
 
 export interface ScannedLedger extends FoundLedger {
@@ -164,7 +163,7 @@ export async function scanLedger(disk: Disk, directory: string, options: ScanLed
   const { queueBytesMax = QUEUE_BYTES_MAX_DEFAULT, tailBytesMax } = options;
   const context: ChunkContext = { disk, directory, stats: { syncs: 0, writes: 0, directorySyncs: 0 } };
   const { older, tail, scanned } = await guarded(OPEN, () => findChunks(context, options));
-  const keptName = options.takesDamage?.onRefused === undefined ? freeIgnoredName : asideName;
+  const keptName = options.takesDamage?.hasPeers ? asideName : freeIgnoredName;
   const repair = planRepair(context, tail, scanned, takesHole && keptName);
   const chunks = [...older, ...repair.chunks];
   const storageOf = (): FileLedger => {
@@ -174,13 +173,13 @@ export async function scanLedger(disk: Disk, directory: string, options: ScanLed
   };
   const reader = storageOf();
   const { firstSeqno, lastSeqno } = reader;
-  const entryAt = async (at: Seqno): Promise<Uint8Array | undefined> => (await reader.read(at, at))[0];
+  const entryAt = async (at: Seqno): Promise<Uint8Array | undefined> => (await reader.probe(at, at, 1))[0];
   let { end } = scanned;
   if (end.type === "hole") {
     if (takesHole === undefined) throw new LedgerError("corrupt", describeHole(end));
     // Views never decrease, so an earlier entry says in which view `through` is at least.
     const earlier = seqno(Math.min(end.through.seqno, lastSeqno));
-    const entry = earlier < firstSeqno ? undefined : await entryAt(earlier);
+    const entry = earlier < firstSeqno ? undefined : await entryAt(earlier).catch(() => undefined);
     const view = entry === undefined ? end.through.view : vouchedBy(entry).own.view;
     if (view > end.through.view) end = { ...end, through: { ...end.through, view } };
   }

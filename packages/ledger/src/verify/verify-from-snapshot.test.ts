@@ -279,40 +279,34 @@ describe("archiving", () => {
     }
   });
 
-  /** The directory of a node, in which some attempts to open one file fail. */
-  function failing(chunks: Files, name: string, code: string, count: number) {
+  /** The directory of a node, in which some attempts to read the first entries of one file fail. */
+  function failing(chunks: Files, name: string, code: string, count = 1) {
     const disk = onDisk(new Map());
     for (const [each, bytes] of chunks) disk.put(`node/ledger/${each}`, bytes);
-    disk.put("node/node.json", new Uint8Array());
     const open = disk.open.bind(disk);
     let left = count;
-    disk.open = (path, mode) =>
-      path === name && left-- > 0 ? Promise.reject(Object.assign(new Error(code), { code })) : open(path, mode);
-    const archive = (target = "/cold") => archiveBelow("node/ledger", target, options(disk));
-    return { disk, archive, isNoted: async () => (await disk.list("node")).includes("damaged") };
+    disk.open = async (path, mode) => {
+      const file = await open(path, mode);
+      const fails = (length: number) => path === name && length > 100 && left-- > 0;
+      const error = Object.assign(new Error(code), { code });
+      return { ...file, read: (at, length) => (fails(length) ? Promise.reject(error) : file.read(at, length)) };
+    };
+    return { disk, archive: () => archiveBelow("node/ledger", "/cold", options(disk)) };
   }
   const OLDEST = "ledger_1-5.committed";
   const flipped = () => new Map([...files, [OLDEST, flip(files.get(OLDEST), 900)]]);
 
-  test.each(["/cold", "/other"])("repeats an unfinished check until it passes, with the target %s", async (target) => {
-    const { disk, archive, isNoted } = failing(flipped(), `/cold/${OLDEST}`, "EMFILE", 1);
+  test("moves nothing before its check has ended", async () => {
+    const { disk, archive } = failing(flipped(), `node/ledger/${OLDEST}`, "EMFILE");
     await expect(archive()).rejects.toMatchObject({ code: "storage-failed" });
-    expect(await isNoted()).toBe(false);
-    for (const _ of [1, 2]) expect((await archive(target)).damage).toContain(`${OLDEST} is damaged`);
-    expect(await isNoted()).toBe(true);
-    disk.put(`/cold/${OLDEST}`, files.get(OLDEST));
-    expect((await archive(target)).damage).toBeUndefined();
+    expect(disk.contents("/cold").size).toBe(0);
+    expect((await archive()).damage).toContain(`${OLDEST} is damaged`);
     expect((await disk.list("/cold")).sort()).toEqual([OLDEST, "ledger_6-9.committed"]);
   });
 
   test.each([1, 2])("takes only a lasting read error for damage: %i", async (count) => {
-    const { archive, isNoted } = failing(files, `/cold/${OLDEST}`, "EIO", count);
-    expect(["damage" in (await archive()), await isNoted()]).toEqual([count > 1, count > 1]);
-  });
-
-  test("says so if it cannot tell the node of the damage", async () => {
-    const { archive } = failing(flipped(), "node/damaged", "EACCES", 1);
-    expect((await archive()).damage).toMatch(/is damaged.*still counts as whole.*EACCES/);
+    const { archive } = failing(files, `node/ledger/${OLDEST}`, "EIO", count);
+    expect("damage" in (await archive())).toBe(count > 1);
   });
 
   test("stops before the given seqno, and never moves the last chunk", async () => {
@@ -396,9 +390,8 @@ describe("archiving", () => {
     const { storage } = await openLedger("ledger", { disk });
     await archiveBelow("ledger", "archive", options(disk));
     await expect(storage.read(seqno(3), seqno(12))).rejects.toMatchObject({ code: "not-found" });
-    expect(storage.firstSeqno).toBe(6);
-    await expect(storage.read(seqno(9), seqno(9))).rejects.toMatchObject({ code: "not-found" });
     expect(storage.firstSeqno).toBe(10);
+    await expect(storage.read(seqno(9), seqno(9))).rejects.toMatchObject({ code: "not-found" });
     expect((await storage.read(seqno(10), seqno(18))).length).toBe(9);
     storage.append([ledger.append({ view: V2, writeSet: put("k", "v") }), sign(ledger, node)]);
     await storage.flush();

@@ -89,7 +89,7 @@ export class LocalNode implements RunningNode {
         ? new NodePages(dataDir, settings.suite, keys.keyPair.privateKey, settings.cacheBytes, problems)
         : undefined;
     const readRepaired: Site["readRepaired"] = async (keyring, lack, read) => {
-      const repairs = setup.peers ?? (await import("./repair/before-start.js"));
+      const repairs = setup.peers ?? (await import("./start/repair.js"));
       const nodes = setup.peers?.otherNodes(this.#site, keyring);
       this.#entries = nodes?.endpoint;
       try {

@@ -24,7 +24,7 @@ import { issuerFollower } from "./issuer-keys.js";
 import { askNetwork, otherUrls } from "./joining/ask-network.js";
 import type { Asker } from "./joining/node-client.js";
 import { OpenCalls } from "./open-calls.js";
-import { PastHost } from "./past/past-host.js";
+import { PastHost } from "./past-host.js";
 import type { NodePorts } from "./ports.js";
 import type { Clock } from "./shared/clock.js";
 import { Deferred } from "./shared/deferred.js";

@@ -5,12 +5,12 @@
 import { snapshotEndpoint } from "./api/snapshot-endpoint.js";
 import { announceAddresses } from "./joining/announce-addresses.js";
 import { watchForFirstRelease } from "./joining/first-release.js";
-import { nodeAccess } from "./past/node-access.js";
-import { readRepaired } from "./repair/before-start.js";
-import { otherNodes } from "./repair/other-nodes.js";
+import { nodeAccess } from "./repair/node-access.js";
 import { Repairer } from "./repair/repairer.js";
 import type { Site } from "./start/beginning.js";
 import { askAgain, becomeTrusted } from "./start/join.js";
+import { otherNodes } from "./start/other-nodes.js";
+import { readRepaired } from "./start/repair.js";
 import { fetchAhead, resumeAhead } from "./start/skip-ahead.js";
 
 export const withPeers = {

@@ -25,7 +25,7 @@ const STACKS: Readonly<Record<string, readonly string[]>> = {
     "core",
     "host",
   ],
-  "packages/node/src/host": ["shared", "protected", "directory", "api", "joining", "past", "start"],
+  "packages/node/src/host": ["shared", "protected", "directory", "api", "joining", "past", "repair", "start"],
 };
 
 /** Each folder in here is a feature. One may import another, but never in a circle. */

@@ -14,6 +14,9 @@ import type { Environment } from "../shared/environment.js";
 import type { Problems } from "../shared/problems.js";
 import { jsonText, readSmallFile } from "./small-files.js";
 
+/** Each of these completes the sentence "This node cannot …". */
+export const REPAIR = "repair its files";
+export const REPLACE_SNAPSHOT = "repair its snapshot";
 /** Beyond this many ranges, the oldest ones are joined. A repair then finds them again. */
 const RANGES_MAX = 1_024;
 

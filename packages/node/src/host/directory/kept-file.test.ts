@@ -5,7 +5,6 @@ import { type LocalDisk, nodeDisk } from "@sealane/ledger/files";
 import { seqno, view } from "@sealane/wire";
 import { shape } from "@sealane/wire/internal";
 import { expect, it, onTestFinished } from "vitest";
-import { Problems } from "../shared/problems.js";
 import { KeptFile } from "./kept-file.js";
 import { SmallFiles } from "./small-files.js";
 import { StateFile } from "./state-file.js";
@@ -20,14 +19,14 @@ async function folder() {
   const path = await mkdtemp(join(tmpdir(), "sealane-kept-"));
   onTestFinished(() => rm(path, { recursive: true, force: true }));
   const told: string[] = [];
-  const problems = () => new Problems((event) => event.type === "problem" && event.why && told.push(event.what));
+  const log = { noteRepair: (what: string) => told.push(what) };
   const files = (disk: LocalDisk) => new SmallFiles(path, disk, (write) => write());
   return {
     told,
     at: (name: string) => join(path, name),
     names: async () => (await readdir(path)).sort(),
-    kept: (disk = nodeDisk) => new KeptFile(KIND, files(disk), problems()),
-    state: (disk = nodeDisk) => new StateFile(files(disk), problems(), false),
+    kept: (disk = nodeDisk) => new KeptFile(KIND, files(disk), log),
+    state: (disk = nodeDisk) => new StateFile(files(disk), log, false),
   };
 }
 
@@ -71,7 +70,7 @@ it.each(NAMES.flatMap((name) => ["zeroed", "deleted", "unreadable"].map((how) =>
     expect(await readFile(at(name))).toEqual(good);
     if (how === "unreadable") expect((await stat(at(name))).ino).not.toBe(before.ino);
     if (process.platform !== "win32") expect((await stat(at(name))).mode & 0o777).toBe(0o600);
-    expect(told).toEqual([`trust its file ${name}`]);
+    expect(told).toEqual([name]);
   },
 );
 

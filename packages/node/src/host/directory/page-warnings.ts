@@ -1,7 +1,7 @@
 /** An embedded ledger has no log. So a program without an observer hears of its files here. */
 import { safeText } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
-import { REPAIR, REPLACE_SNAPSHOT } from "../repair/parts.js";
+import { REPAIR, REPLACE_SNAPSHOT } from "./damage-list.js";
 import { PAGES_FILE } from "./page-storage.js";
 import { READ_END } from "./read-back.js";
 

@@ -111,7 +111,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     const hasPeers = hardState?.hasPeers ?? hasJoined;
     const snapshot = seqno(files.at(-1)?.seqno ?? 0);
     needed = { ...needed, from: checkpoint?.seqno ?? snapshot + 1 };
-    const onRefused = repairs && hasPeers ? () => dataDir.requireReadable() : undefined;
+    const onRefused = repairs && (() => dataDir.requireReadable());
     const committed = Math.max(snapshot, (checkpoint?.seqno ?? 1) - 1);
     const found = await scanLedger(diskWith(dataDir), dataDir.ledgerPath, {
       tailBytesMax: 0, // the core has the latest entries in memory
@@ -121,7 +121,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       // A node that is alone could only refuse, although its checkpoint has all that it needs.
       takesHole: { suite, checksAll: hardState?.hasPeers === true },
       // A recovery makes this ledger the truth, so it takes no damage.
-      takesDamage: purpose === "resume" ? { committed, onRefused } : undefined,
+      takesDamage: purpose === "resume" ? { committed, hasPeers, onRefused } : undefined,
       // This matters only for an empty ledger. The snapshot is verified later.
       snapshot,
     });

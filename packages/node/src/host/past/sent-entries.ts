@@ -9,10 +9,10 @@ import type { NetworkNode } from "@sealane/wire/api";
 import { unlessThrown } from "../../base/errors.js";
 import { nodeIdOf } from "../../core/state/identity.js";
 import type { DataDir } from "../directory/data-dir.js";
-import { OwnChunks } from "../repair/own-chunks.js";
 import { nextTurn } from "../shared/clock.js";
 import { opensWith, type ReadingKeys } from "../shared/keyring.js";
 import type { HeldFiles } from "./held-files.js";
+import { OwnChunks } from "./own-chunks.js";
 
 export type SentEntries = ReturnType<typeof sentEntries>;
 

@@ -17,7 +17,7 @@ import {
 } from "@sealane/ledger/internal";
 import { committedChunkName, ignoredName, openChunkName } from "@sealane/ledger/names/internal";
 import type { DataDir } from "../directory/data-dir.js";
-import { type Content, type OwnChunk, OwnChunks } from "./own-chunks.js";
+import { type Content, type OwnChunk, OwnChunks } from "../past/own-chunks.js";
 import { differenceOf, HEADER_BYTES, headerFor, sizeOf, writeInPlace, writeWhole } from "./write-chunk.js";
 
 /** A primary signs far more often than once in this many entries. */

@@ -5,8 +5,8 @@ import { type EntrySource, salvage } from "@sealane/ledger/internal";
 import { hex } from "@sealane/wire";
 import type { HardState } from "../../core/state/replay.js";
 import type { DataDir } from "../directory/data-dir.js";
+import type { OwnChunks } from "../past/own-chunks.js";
 import type { Top } from "./chunk-check.js";
-import type { OwnChunks } from "./own-chunks.js";
 
 interface Parts {
   readonly dataDir: DataDir;

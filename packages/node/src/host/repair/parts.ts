@@ -7,10 +7,6 @@ import type { NodeCore } from "../../core/node-core.js";
 import type { HeldFiles, PastSite } from "../past/held-files.js";
 import type { Keyring } from "../shared/keyring.js";
 
-/** Each of these completes the sentence "This node cannot …". */
-export const REPAIR = "repair its ledger";
-export const REPLACE_SNAPSHOT = "repair its snapshot";
-
 export type RepairSite = PastSite & { readonly settings: { readonly scrubEveryMs: number } };
 
 export interface RepairedHost {

@@ -2,12 +2,12 @@
 import { join } from "node:path";
 import { unlessMissing } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";
-import { entriesText } from "../directory/damage-list.js";
+import { entriesText, REPAIR, REPLACE_SNAPSHOT } from "../directory/damage-list.js";
 import { nextTurn, pause } from "../shared/clock.js";
 import type { CheckedChunk, Top } from "./chunk-check.js";
 import { ChunkRepairs } from "./chunk-repairs.js";
 import { OlderEntries } from "./older-entries.js";
-import { REPAIR, REPLACE_SNAPSHOT, type RepairedHost, type RepairerParts, type RepairSite } from "./parts.js";
+import type { RepairedHost, RepairerParts, RepairSite } from "./parts.js";
 import { scrub } from "./scrub.js";
 import { checkSnapshots, snapshotsUpTo } from "./snapshot-check.js";
 
@@ -204,7 +204,7 @@ export class Repairer {
     const { missing } = damage.state;
     const file = this.#parts.ledger.chunkName(missing.at(-1)?.last ?? 0) ?? "an archive";
     const silent = [...this.#repairs.silent].map(([name, error]) => ` It cannot ask ${name}: ${errorMessage(error)}.`);
-    const what = `it has found no good copy of ${entriesText(missing)} in ${file}, and keeps looking.`;
-    return `${what} Give it a backup with \`sealane ledger repair ${path} --from BACKUP\`.${silent.join("")}`;
+    const what = `${file} is damaged or missing, and no good copy of ${entriesText(missing)} was found so far.`;
+    return `${what} If you have a backup, run \`sealane ledger repair ${path} --from BACKUP\`.${silent.join("")}`;
   }
 }

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { type Disk, ledgerFile, writeAtomically } from "@sealane/ledger/files";
 import { equalBytes } from "@sealane/wire";
 import { getU32 } from "@sealane/wire/codec";
-import type { Content } from "./own-chunks.js";
+import type { Content } from "../past/own-chunks.js";
 
 export const HEADER_BYTES = 8;
 /** The system must read a page before it can change a part of it, which a bad sector prevents. */

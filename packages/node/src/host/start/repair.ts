@@ -8,15 +8,15 @@ import { NOTHING_YET } from "../../core/state/restart.js";
 import { setChunksAside } from "../directory/aside-chunks.js";
 import { entriesText } from "../directory/damage-list.js";
 import { type Lack, LackError } from "../directory/lack.js";
+import type { Top } from "../repair/chunk-check.js";
+import { ChunkRepairs } from "../repair/chunk-repairs.js";
+import { lastSignature } from "../repair/last-signature.js";
+import { copySnapshot, snapshotsUpTo } from "../repair/snapshot-check.js";
 import { pause } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
 import { type Keyring, opensWith } from "../shared/keyring.js";
 import type { Site } from "../start/beginning.js";
-import type { Top } from "./chunk-check.js";
-import { ChunkRepairs } from "./chunk-repairs.js";
-import { lastSignature } from "./last-signature.js";
 import type { OtherNodes } from "./other-nodes.js";
-import { copySnapshot, snapshotsUpTo } from "./snapshot-check.js";
 
 /** A disk that needs more repairs than this for one start does not keep what it is given. */
 const ATTEMPTS_MAX = 32;

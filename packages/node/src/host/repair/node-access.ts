@@ -2,12 +2,12 @@
 import type { NodeState } from "@sealane/wire/api";
 import type { NodeCore } from "../../core/node-core.js";
 import type { Asker } from "../joining/node-client.js";
+import type { HeldFiles, PastSite } from "../past/held-files.js";
+import { PastClient } from "../past/past-client.js";
+import { pastEndpoint } from "../past/past-endpoint.js";
+import { isListed, sentEntries } from "../past/sent-entries.js";
 import { nodeCopies } from "../repair/node-copies.js";
 import type { Keyring } from "../shared/keyring.js";
-import type { HeldFiles, PastSite } from "./held-files.js";
-import { PastClient } from "./past-client.js";
-import { pastEndpoint } from "./past-endpoint.js";
-import { isListed, sentEntries } from "./sent-entries.js";
 
 export interface AccessHost {
   readonly asker: Asker;

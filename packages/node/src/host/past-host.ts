@@ -3,19 +3,19 @@
 import { LostPageError } from "@sealane/kv/internal";
 import type { FileLedger } from "@sealane/ledger/files";
 import { errorMessage } from "@sealane/wire";
-import { unlessThrown } from "../../base/errors.js";
-import type { FetchPastOutput } from "../../core/features/holdings/backfill.js";
-import type { ReadOutput } from "../../core/log/entry-reads.js";
-import { markOf } from "../directory/own-files.js";
-import { unlessLostPage } from "../directory/page-storage.js";
-import type { RepairedHost } from "../repair/parts.js";
-import type { Repairer } from "../repair/repairer.js";
-import { every } from "../shared/clock.js";
-import type { Beginning } from "../start/beginning.js";
-import type { SiteWithPeers } from "../with-peers.js";
-import { BehindNote } from "./behind-note.js";
-import { HeldFiles } from "./held-files.js";
-import type { AccessHost, NodeAccess } from "./node-access.js";
+import { unlessThrown } from "../base/errors.js";
+import type { FetchPastOutput } from "../core/features/holdings/backfill.js";
+import type { ReadOutput } from "../core/log/entry-reads.js";
+import { markOf } from "./directory/own-files.js";
+import { unlessLostPage } from "./directory/page-storage.js";
+import { BehindNote } from "./past/behind-note.js";
+import { HeldFiles } from "./past/held-files.js";
+import type { AccessHost, NodeAccess } from "./repair/node-access.js";
+import type { RepairedHost } from "./repair/parts.js";
+import type { Repairer } from "./repair/repairer.js";
+import { every } from "./shared/clock.js";
+import type { Beginning } from "./start/beginning.js";
+import type { SiteWithPeers } from "./with-peers.js";
 
 /** How often the node looks whether files have come or gone, in ms. */
 const LOOK_MS = 1_000;
@@ -118,7 +118,7 @@ export class PastHost {
   }
 
   async #lookForDamage(): Promise<void> {
-    const { Repairer } = this.#site.peers ?? (await import("../repair/repairer.js"));
+    const { Repairer } = this.#site.peers ?? (await import("./repair/repairer.js"));
     if (this.#host.stopping.aborted) return;
     const parts = { ledger: this.#ledger, files: this.files, nodesAt: this.nodes?.nodesAt, isRestart: this.#isRestart };
     this.#repairer ??= new Repairer(this.#site, this.#host, { ...parts, onChange: () => this.#tell() });

@@ -12,11 +12,11 @@ import { accepted, askNode } from "../joining/node-client.js";
 import { PastClient } from "../past/past-client.js";
 import { pastEndpoint } from "../past/past-endpoint.js";
 import { isListed, sentEntries } from "../past/sent-entries.js";
+import { nodeCopies } from "../repair/node-copies.js";
 import type { Keyring } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import { askerFor, type Site } from "../start/beginning.js";
 import { fetchAhead } from "../start/skip-ahead.js";
-import { nodeCopies } from "./node-copies.js";
 
 export interface OtherNodes {
   /** Sends them the entries that this node has intact. */
