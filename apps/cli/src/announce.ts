@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RunningNode } from "@sealane/node";
+import { AWAITS_REPAIR, awaitsRepair, repairAdvice } from "@sealane/wire/internal";
 import { moduleOf } from "./app.js";
 import type { NodeFlags } from "./commands/node-checks.js";
 import type { Io } from "./io.js";
@@ -81,6 +82,7 @@ function waitingLines(
   node: RunningNode,
   { resumed, isRecovery }: Readonly<Record<"resumed" | "isRecovery", boolean>>,
 ): string[] {
+  if (awaitsRepair(node.state())) return [`This node ${AWAITS_REPAIR}.`, `${repairAdvice(false)}.`];
   if (isRecovery)
     return ["This node waits for the shares of the members. Each of them runs:", `  ${shareCommand(node)}`];
   const trust = `  ${trustCommand(node, join(resolve(dataDir), NODE_FILES.service), url)}`;

@@ -44,7 +44,7 @@ it("a damaged node is neither whole nor a reason to let the last good one go", (
   expect(lastHolderWarning({ nodes: [good, damaged] }, "node1")).toBeUndefined();
 });
 
-it("a past that is damaged and not whole gets both pieces of advice", () => {
+it("a past that is damaged and not whole says both", () => {
   const nodes = [{ id: "node0", holds: { first: 50, damaged: true }, answers: true }];
-  expect(pastText({ nodes })).toMatch(/^NOT WHOLE.*--archive.*DAMAGED on 1 node.*delete its file/);
+  expect(pastText({ nodes })).toMatch(/^NOT WHOLE.*--archive.*DAMAGED on 1 node/);
 });

@@ -1,5 +1,6 @@
 /** Says which node holds which entries, for `status` and for the vote to remove a node. */
 import type { Client } from "@sealane/client";
+import { safeText } from "@sealane/wire";
 import {
   firstHeld,
   type GovernanceAction,
@@ -43,8 +44,7 @@ export function pastText(past: PastState | undefined): string {
   const whole = sound.filter(({ id, holds, answers }) => answers && holds?.first === 1 && !isLate(id)).length;
   const damaged = past.nodes.length - sound.length;
   if (damaged > 0) {
-    const advice = 'Stop that node, and repair it until `sealane ledger verify` passes. Then delete its file "damaged"';
-    const text = `DAMAGED on ${damaged} ${damaged === 1 ? "node" : "nodes"}, and whole on ${whole} of ${past.nodes.length}. ${advice}`;
+    const text = `DAMAGED on ${damaged} ${damaged === 1 ? "node" : "nodes"}, and whole on ${whole} of ${past.nodes.length}`;
     return first === 1 ? text : `${lackText(past, first)}. ${text}`;
   }
   if (first === 1 && whole === 0)
@@ -67,9 +67,22 @@ export function lacksOldestEntries(past: PastState): boolean {
   return (firstHeld(past) ?? 1) > 1 && past.nodes.every(({ holds }) => holds !== null);
 }
 
-export function holdingText({ first, firstOnDisk, damaged }: Holding): string {
+export function holdingText({ first, firstOnDisk, damaged, scrubbedMs }: Holding): string {
   const onDisk = first < firstOnDisk ? ` (on its disk from ${firstOnDisk})` : "";
-  return `entries from ${first}${onDisk}${damaged ? ", DAMAGED" : ""}`;
+  const scrubbed = scrubbedMs === undefined ? "" : `  scrubbed ${timeText(scrubbedMs)}`;
+  return `entries from ${first}${onDisk}${damaged ? ", DAMAGED" : ""}${scrubbed}`;
+}
+
+/** The text follows the name of the node. */
+export function lastRepairText({ repairs }: Holding): string | undefined {
+  const repair = repairs?.at(-1);
+  return repair && `last repaired ${safeText(repair.what)} at ${timeText(repair.atMs)}`;
+}
+
+/** Another node may report a number that is too large for a date. */
+function timeText(ms: number): string {
+  const date = new Date(ms);
+  return Number.isNaN(date.getTime()) ? "an invalid time" : date.toISOString().replace(/\.\d+/, "");
 }
 
 /**

@@ -84,7 +84,7 @@ const SERVICE_REASONS: Readonly<Record<string, string>> = {
   lost: "the write was lost when another node became the primary. Run the command again",
   stopping: "the node is stopping. Use another one with --url",
   retired: "this node was removed from its service. Use another one with --url",
-  "not-trusted": "this node is not trusted yet. Use another one with --url",
+  "not-trusted": "this node is not trusted yet, or waits for a repair of its files. Use another one with --url",
 };
 
 function describeClient(error: Facts): string {

@@ -5,6 +5,7 @@
 import { type Client, ClientError } from "@sealane/client";
 import { safeText } from "@sealane/wire";
 import { standingOf } from "@sealane/wire/api";
+import { AWAITS_REPAIR, awaitsRepair } from "@sealane/wire/internal";
 import { connectionReason, sentenceOf } from "./sentence.js";
 
 const PATIENCE_MS = 1_000;
@@ -68,7 +69,7 @@ export function diagnosisOf(probe: Pick<Client, "state">, urls: readonly string[
       const state = await probe.state();
       const { canCommit, reason } = standingOf(state);
       if (!["active", "spare", "retiring"].includes(state.phase))
-        return `a node that takes part. This one is ${state.phase}`;
+        return `a node that takes part. This one ${awaitsRepair(state) ? AWAITS_REPAIR : `is ${state.phase}`}`;
       if (!canCommit) return `the service: ${reason}`;
       return isSlow ? "an answer. The service can commit" : undefined;
     } catch (error) {

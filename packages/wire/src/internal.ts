@@ -2,9 +2,11 @@
 
 export { EVENTS_PAGE_MAX, parseAppendAnswer, parseEventsPage } from "./api/events.js";
 export { LATE_MS, LagWatch, type LateNode, lagText } from "./api/lag-watch.js";
-export { REPAIR_CHARS_MAX, REPORTED_MAX } from "./api/past.js";
+export { hasFailingDisk, REPAIR_CHARS_MAX, REPORTED_MAX, recentRepairs } from "./api/past.js";
+export { damageText, failingDiskText, repairAdvice } from "./api/repair-text.js";
 export { fieldName, issueText, type SchemaResult } from "./api/schema.js";
 export { type Soundness, soundnessOf } from "./api/soundness.js";
+export { AWAITS_REPAIR, awaitsRepair } from "./api/standing.js";
 export * as shape from "./api/stored-shapes.js";
 export { type JoinerApp, parseJoinerApp, unableToLead } from "./api/upgrade.js";
 export { callerParts, isCaller } from "./program-caller.js";

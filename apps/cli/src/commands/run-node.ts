@@ -3,6 +3,7 @@ import type { Logger, Monitor } from "@sealane/monitor";
 import type { NodeOptions, RunningNode } from "@sealane/node";
 import { NODE_DEFAULTS } from "@sealane/node/defaults";
 import { errorCode, parseAddress } from "@sealane/wire";
+import { awaitsRepair } from "@sealane/wire/internal";
 import { type Command, Option } from "commander";
 import { announce, shareCommand, trustCommand } from "../announce.js";
 import { AUDIT_APP, appFileOf, importLike, olderProject, RECORDS_APP, readApp } from "../app.js";
@@ -239,11 +240,11 @@ export async function runNode(
     }
     for (const warning of node.quoteWarnings ?? []) logger.warn({ event: "weak-quote" }, warning);
     const isRecovery = beginning.type === "recover" || beginning.type === "restore";
-    if (flags.json === true && node.state().phase === "pending") {
+    if (flags.json === true && waitsForMembers(node)) {
       const message = isRecovery
         ? `This node waits for the shares of the members. They run: ${shareCommand(node)}`
         : `This node waits for the votes of the members. They run: ${trustCommand(node, undefined, flags.url)}`;
-      const warn = () => node.state().phase === "pending" && logger.warn({ event: "waiting" }, message);
+      const warn = () => waitsForMembers(node) && logger.warn({ event: "waiting" }, message);
       const timer = setTimeout(warn, VOTES_PATIENCE_MS).unref();
       stopping.signal.addEventListener("abort", () => clearTimeout(timer));
     }
@@ -257,6 +258,11 @@ export async function runNode(
   } finally {
     ignoreSignals();
   }
+}
+
+function waitsForMembers(node: RunningNode): boolean {
+  const state = node.state();
+  return state.phase === "pending" && !awaitsRepair(state);
 }
 
 async function openMonitor({ dataDir, monitor: listen, attestation }: NodeFlags, logger: Logger): Promise<Monitor> {
@@ -289,7 +295,7 @@ function unusedOptions(
     const actual = node.serviceCertificate === undefined ? curve : curveOf(node.serviceCertificate);
     if (curve !== undefined && curve !== actual) unused.push(`--curve: its service keeps the curve ${actual}`);
   }
-  if (beginning.type === "join" && beginning.from === "beginning" && node.state().phase !== "pending") {
+  if (beginning.type === "join" && beginning.from === "beginning" && !waitsForMembers(node)) {
     unused.push("--from-beginning: it keeps the ledger that it has");
   }
   for (const [name, address, published] of [

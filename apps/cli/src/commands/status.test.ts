@@ -41,3 +41,28 @@ test("a node with a gap, and one for which writes wait, are in the headline and 
     expect.stringMatching(`^stuck: +${B} at h:1 confirms no new entries`),
   ]);
 });
+
+test("damage is in the headline, and a repair or a bad disk only has a row", () => {
+  const nodes = [A, B].map((id) => ({ id, status: "trusted", nodeAddress: "h:1", apiAddress: "h:2" }));
+  const state = {
+    ...{ nodeId: A, phase: "active", role: "primary", primary: A, nodes, snapshots: { last: 0, problem: null } },
+    channels: [{ peer: B, silentMs: 10, lastError: null }],
+  };
+  const linesWith = (more: object) => {
+    const held = [A, B].map((id) => ({ id, holds: { first: 1, ...(id === B && more) }, answers: true }));
+    return statusLines(state, { ...state, members: [] }, undefined, { nodes: held, late: [] });
+  };
+  expect(linesWith({ damaged: true, missing: [{ first: 5, last: 9 }] }).slice(0, 2)).toEqual([
+    "service:     can commit. A node has a damaged file",
+    expect.stringMatching(`^damaged: +${B} at h:1 .* the entries 5 to 9.*other nodes.*sealane ledger repair`),
+  ]);
+  expect(linesWith({ repairs: Array(3).fill({ what: "state.json", atMs: Date.now() }) }).slice(0, 2)).toEqual([
+    "service:     can commit",
+    `bad disk:    ${B} at h:1 has needed 3 repairs in the last 7 days. Replace its disk`,
+  ]);
+  const repairs = ["state.json", "a\nb"].map((what, at) => ({ what, atMs: 1_000 * at }));
+  expect(linesWith({ repairs, scrubbedMs: 2 ** 53 - 1 }).filter((line) => /repair|scrub/.test(line))).toEqual([
+    `repair:      ${B} at h:1 last repaired a\\u000ab at 1970-01-01T00:00:01Z`,
+    expect.stringMatching(`^  ${B} .* entries from 1  scrubbed an invalid time$`),
+  ]);
+});

@@ -1,6 +1,7 @@
 /** `sealane status`: whether the service can commit writes, and one node's view of it. */
 import type { Client } from "@sealane/client";
 import {
+  type Holding,
   missingText,
   type NetworkNode,
   type NetworkState,
@@ -10,25 +11,35 @@ import {
   standingOf,
   type UpgradeState,
 } from "@sealane/wire/api";
-import { lagText, type Soundness, soundnessOf, unableToLead } from "@sealane/wire/internal";
+import {
+  awaitsRepair,
+  damageText,
+  failingDiskText,
+  lagText,
+  repairAdvice,
+  type Soundness,
+  soundnessOf,
+  unableToLead,
+} from "@sealane/wire/internal";
 import type { Command } from "commander";
 import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import type { Lateness } from "../late-nodes.js";
 import { askLedgerTime, warnOfLedgerTime } from "../ledger-time.js";
-import { askPast, holdingText, lacksOldestEntries, pastText } from "../past.js";
+import { askPast, holdingText, lacksOldestEntries, lastRepairText, pastText } from "../past.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
 /** The primary answers this question from its memory. */
 const UPGRADE_TIMEOUT_MS = 3_000;
+const NOT_HEALTHY = "the service is not healthy. The first lines of its status say why";
 
 export function addStatus(program: Command, io: Io): void {
   const command = addCommand(program, "status", {
     summary: "show whether the service works, and its nodes",
     description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-      "nodes that ask to join. The exit code is 1 if the service cannot commit, if it has no node to spare that keeps up and can lead, if a node has found a damaged file or may have lost entries, or if no node has the oldest entries.",
+      "nodes that ask to join. The exit code is 1 if the service cannot commit, if it has no node to spare that keeps up and can lead, if a node has a damaged file or may have lost entries, or if no node has the oldest entries.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
   }).option(
     "--json",
@@ -37,17 +48,27 @@ export function addStatus(program: Command, io: Io): void {
   addServiceOptions(command).action(async (options: ServiceOptions) => {
     const { networkWithJoiners } = await import("../joining-nodes.js");
     const { askLateness } = await import("../late-nodes.js");
-    const { node, network, upgrade, past, lateness, time, pem } = await withService(
-      options,
-      async (client, service) => {
-        const { pem } = service;
-        const [node, network] = await Promise.all([client.state(), networkWithJoiners(client, service)]);
-        const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
-        const past = await askPast(client, service, node);
-        const lateness = await askLateness(client, service, node, past);
-        return { node, network, upgrade, past, lateness, time: await askLedgerTime(client), pem };
-      },
-    );
+    const seen = await withService(options, async (client, service) => {
+      const { pem } = service;
+      const node = await client.state();
+      // Such a node answers no other question.
+      if (awaitsRepair(node)) return { node };
+      const network = await networkWithJoiners(client, service);
+      const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
+      const past = await askPast(client, service, node);
+      const lateness = await askLateness(client, service, node, past);
+      return { node, network, upgrade, past, lateness, time: await askLedgerTime(client), pem };
+    });
+    if (seen.network === undefined) {
+      if (options.json === true) {
+        await io.printLine(JSON.stringify({ ok: false, node: seen.node }));
+        return;
+      }
+      await io.printLine(lineOf("service", standingOf(seen.node).reason));
+      await io.printLine(lineOf("damaged", `${seen.node.nodeId} cannot take part yet. ${repairAdvice(false)}`));
+      throw new CliError(NOT_HEALTHY);
+    }
+    const { node, network, upgrade, past, lateness, time, pem } = seen;
     const { endingCertificate, isCurrentService, NEW_SERVICE_KEY, serviceIdOf } = await import(
       "@sealane/console/wording"
     );
@@ -65,7 +86,7 @@ export function addStatus(program: Command, io: Io): void {
       return;
     }
     for (const line of statusLines(node, network, upgrade, past, fingerprint, lateness)) await io.printLine(line);
-    if (!ok) throw new CliError("the service is not healthy. The first lines of its status say why");
+    if (!ok) throw new CliError(NOT_HEALTHY);
   });
 }
 
@@ -117,13 +138,20 @@ export function statusLines(
   lateness: Lateness = { best: node, late: past?.late },
 ): string[] {
   const { reason, missing } = verdictOf(node, lateness, upgrade, past);
-  const rows: [label: string, text: string | undefined][] = [
+  const holdingRows = (label: string, textOf: (holds: Holding) => string | undefined) =>
+    (past?.nodes ?? []).map(({ id, holds }): Row => {
+      const text = holds === null ? undefined : textOf(holds);
+      return [label, text && `${nameOf(id, network)} ${text}`];
+    });
+  const rows: Row[] = [
     ["service", reason],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),
     ...lateTexts(lateness).map((text) => ["late", text] satisfies [string, string]),
     ...stuckNodes(lateness).map((id) => rowOf("stuck", id, network)),
     ...nodesWithGaps(node, past).map((id) => rowOf("gap", id, network)),
     ...unableToLead(upgrade).map((id) => rowOf("unfit", id, network)),
+    ...holdingRows("damaged", (holds) => damageText(holds, past?.nodes.length === 1)),
+    ...holdingRows("bad disk", (holds) => failingDiskText(holds, Date.now())),
     ["node", node.nodeId],
     ["phase", node.phase],
     ["role", `${node.role} in view ${node.view}`],
@@ -133,6 +161,7 @@ export function statusLines(
     ["primary api", network.primaryApi ?? "unknown"],
     ["snapshot", snapshotText(node.snapshots)],
     ["past", pastText(past)],
+    ...holdingRows("repair", lastRepairText),
     ["disk", DISK_TEXTS[node.disk ?? "ok"]],
     ["formats", formatsText(upgrade)],
     ["migrations", migrationsText(upgrade)],
@@ -151,12 +180,19 @@ export function statusLines(
   const silent = new Set(standingOf(node).missing.map(({ id }) => id));
   const channels = node.channels.map((channel) => `  ${channel.peer}  ${channelText(channel, silent)}`);
   return [
-    ...rows.filter(([, text]) => text !== undefined).map(([label, text]) => `${`${label}:`.padEnd(13)}${text}`),
+    ...rows.flatMap(([label, text]) => (text === undefined ? [] : lineOf(label, text))),
     "nodes:",
     ...nodes,
     "channels:",
     ...(channels.length > 0 ? channels : ["  none"]),
   ];
+}
+
+/** A row without a text is left out. */
+type Row = readonly [label: string, text: string | undefined];
+
+function lineOf(label: string, text: string): string {
+  return `${`${label}:`.padEnd(13)}${text}`;
 }
 
 function lateTexts({ best, late }: Lateness): string[] {
@@ -182,9 +218,12 @@ const TROUBLE_TEXTS = {
   unfit: "cannot lead. Start it with the application of the service (--app)",
 } as const;
 
-function rowOf(trouble: keyof typeof TROUBLE_TEXTS, id: string, { nodes }: NetworkState): [string, string] {
-  const address = nodes.find((node) => node.id === id)?.nodeAddress ?? "an unknown address";
-  return [trouble, `${id} at ${address} ${TROUBLE_TEXTS[trouble]}`];
+function rowOf(trouble: keyof typeof TROUBLE_TEXTS, id: string, network: NetworkState): Row {
+  return [trouble, `${nameOf(id, network)} ${TROUBLE_TEXTS[trouble]}`];
+}
+
+function nameOf(id: string, { nodes }: NetworkState): string {
+  return `${id} at ${nodes.find((node) => node.id === id)?.nodeAddress ?? "an unknown address"}`;
 }
 
 const DISK_TEXTS = {

@@ -10,6 +10,10 @@ import { boolean, integer, list, nullable, openObject, optional, type TypeOf, te
 export const REPORTED_MAX = 8;
 /** The most characters that say what a node has repaired. */
 export const REPAIR_CHARS_MAX = 200;
+/** A repair counts as recent for this many days. */
+export const RECENT_DAYS = 7;
+/** A disk with this many recent repairs keeps failing. The alert `SealaneDiskFailing` agrees. */
+const FAILING_REPAIRS_MIN = 3;
 
 const Holding = openObject({
   /** The node has every entry from this one on, on its disk or in its archives. */
@@ -102,4 +106,13 @@ export function heldOnlyBy(
   const isOtherDamaged = past.nodes.some((other) => other !== node && other.holds?.damaged);
   const others = firstHeld(past, id) ?? (isOtherDamaged && committed !== undefined ? committed + 1 : undefined);
   return node === undefined || others === undefined || others <= first ? undefined : { first, last: others - 1 };
+}
+
+/** Counts the repairs of the last `RECENT_DAYS` days, up to `REPORTED_MAX`. */
+export function recentRepairs({ repairs = [] }: Holding, nowMs: number): number {
+  return repairs.filter(({ atMs }) => nowMs - atMs < RECENT_DAYS * 86_400_000).length;
+}
+
+export function hasFailingDisk(holding: Holding, nowMs: number): boolean {
+  return recentRepairs(holding, nowMs) >= FAILING_REPAIRS_MIN;
 }

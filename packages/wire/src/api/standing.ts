@@ -29,10 +29,19 @@ export function countsForMajorities({ status, spare }: Pick<NetworkNode, "status
 /** A primary gets an answer from every other node several times within this time. */
 export const SILENT_MS_MAX = 2_000;
 
+/** This text follows the name of a node for which `awaitsRepair` holds. */
+export const AWAITS_REPAIR = "waits for other nodes to repair its files";
+
+/** Whether a node cannot build its state from its damaged files. It needs no vote of the members. */
+export function awaitsRepair({ phase, gap }: NodeState): boolean {
+  return phase === "pending" && gap === true;
+}
+
 export function standingOf(state: NodeState): Standing {
   const { phase, role, primary, nodes, disk = "ok", gap, waitsFor } = state;
   if (phase !== "active" && phase !== "spare" && phase !== "retiring") {
-    return { canCommit: false, reason: `unknown, because this node is ${phase}`, missing: [] };
+    const why = awaitsRepair(state) ? AWAITS_REPAIR : `is ${phase}`;
+    return { canCommit: false, reason: `unknown, because this node ${why}`, missing: [] };
   }
   const missing = missingNodes(state);
   const voters = nodes.filter(countsForMajorities);
