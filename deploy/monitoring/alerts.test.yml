@@ -160,6 +160,19 @@ tests:
           - { labels: '{alertname="SealaneScrubFailed"}', value: 1 }
           - { labels: '{alertname="SealaneIssuerFails"}', value: 1 }
           - { labels: '{alertname="SealaneMigrationFailed"}', value: 1 }
+  - name: one node repairs itself soon, one finds no good copy, and one disk keeps failing
+    interval: 1m
+    input_series:
+      - { series: 'sealane_scrub_failed{instance="a"}', values: 1 0x7 1x2 }
+      - { series: 'sealane_recent_repairs{instance="a"}', values: 1 2x10 }
+      - { series: 'sealane_scrub_failed{instance="b"}', values: 1x11 }
+      - { series: 'sealane_recent_repairs{instance="c"}', values: 2x8 3x2 }
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing", instance!=""})
+        eval_time: 11m
+        exp_samples:
+          - { labels: '{alertname="SealaneScrubFailed", instance="b"}', value: 1 }
+          - { labels: '{alertname="SealaneDiskFailing", instance="c"}', value: 1 }
   - name: one witness refuses, one is away, and one has missed a few checkpoints
     interval: 1m
     input_series:

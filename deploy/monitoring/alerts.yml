@@ -219,12 +219,22 @@ groups:
             and no chunk may be archived.
       - alert: SealaneScrubFailed
         expr: sealane_scrub_failed == 1
+        for: 5m
         labels: { severity: warning }
         annotations:
-          summary: Node {{ $labels.instance }} has found a damaged file or a wrong index.
+          summary: Node {{ $labels.instance }} has a damaged file, and has not repaired it for 5 minutes.
           action: >-
-            The log of the node names it. Copy the node's whole directory before you repair a file, and
-            follow "Give it memory and room" in docs/operations.md.
+            The node repairs itself as soon as it reaches a good copy, and its log says what it lacks. Start
+            the other nodes, or give it a backup with `sealane ledger repair DIR --from BACKUP`. Upgrade a
+            node of release 0.5.0, which repairs nothing. See docs/troubleshooting.md.
+      - alert: SealaneDiskFailing
+        expr: sealane_recent_repairs >= 3
+        labels: { severity: warning }
+        annotations:
+          summary: Node {{ $labels.instance }} has needed {{ $value }} repairs in the last 7 days.
+          action: >-
+            Its disk keeps failing, so replace it. The repairs have lost no data, and the log of the node
+            names each file.
       - alert: SealaneIssuerFails
         expr: max by (job, namespace, service, issuer) (sealane_issuer_failing) == 1
         for: 5m

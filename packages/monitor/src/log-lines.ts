@@ -103,6 +103,11 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       const message = `This node ${what}, because ${why}. A large state takes minutes.`;
       return { level: "warn", message, fields: { event: type, map } };
     }
+    case "repaired": {
+      const { type, what, from } = event;
+      const message = `This node has repaired ${what} from ${from}. Check its disk.`;
+      return { level: "warn", message, fields: { event: type, what, from } };
+    }
     case "skipped-ahead": {
       const { type, from, to } = event;
       const what = "This node was far behind, and continues from a snapshot";

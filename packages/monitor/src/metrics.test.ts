@@ -6,6 +6,13 @@ import { startPublisherMonitor } from "./publisher.js";
 
 const MONITORING = new URL("../../../deploy/monitoring/", import.meta.url);
 
+const NOW_MS = Date.now();
+const DAMAGE = {
+  missing: [95, 99].map((first) => ({ first, last: first + 2 })),
+  repairs: [1_000, NOW_MS].map((atMs) => ({ what: "state.json", atMs })),
+  scrubbedMs: 5_000,
+};
+
 /** Has everything that a primary can show. The other fields of the states have no influence. */
 const READING = {
   state: {
@@ -24,7 +31,7 @@ const READING = {
     past: {
       late: [{ id: "b", entries: 1, gainPerSecond: 0 }],
       nodes: [
-        { id: "a", holds: { first: 40, firstOnDisk: 90 }, answers: true },
+        { id: "a", holds: { first: 40, firstOnDisk: 90, ...DAMAGE }, answers: true },
         { id: "b", holds: { first: 20, firstOnDisk: 20 }, answers: true },
         { id: "c", holds: { first: 1, firstOnDisk: 1 }, answers: false },
       ],
@@ -44,13 +51,23 @@ test("the metrics say which entries the node has, and which the nodes that answe
   ]);
 });
 
-test("the metrics show the cache, and a scrub that has failed", async () => {
-  expect((await new Metrics().text(READING)).match(/^sealane_(state_bytes|cache_|scrub_).*$/gm)).toEqual([
+test("the metrics show the cache", async () => {
+  expect((await new Metrics().text(READING)).match(/^sealane_(state_bytes|cache_).*$/gm)).toEqual([
     "sealane_state_bytes 50",
     "sealane_cache_bytes 30",
     "sealane_cache_limit_bytes 40",
     "sealane_cache_page_reads 7",
     "sealane_cache_page_writes 9",
+  ]);
+});
+
+test("the metrics show damage, repairs and the scrub, also without a cache", async () => {
+  const text = await new Metrics().text({ ...READING, vitals: { ...READING.vitals, cache: undefined } });
+  expect(text.match(/^sealane_(missing|recent|repair|scrub)_.*$/gm)).toEqual([
+    "sealane_missing_entries 6",
+    "sealane_recent_repairs 1",
+    `sealane_repair_timestamp_seconds ${NOW_MS / 1_000}`,
+    "sealane_scrub_timestamp_seconds 5",
     "sealane_scrub_failed 1",
   ]);
 });

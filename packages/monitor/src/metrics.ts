@@ -3,8 +3,15 @@
  * other values are read when somebody asks.
  */
 import type { CertificateName, DiskSpace, NodeEvent, Vitals } from "@sealane/node";
-import { countsForMajorities, firstHeld, type NodeState, type PastState, type UpgradeState } from "@sealane/wire/api";
-import { soundnessOf, unableToLead } from "@sealane/wire/internal";
+import {
+  countsForMajorities,
+  firstHeld,
+  type Holding,
+  type NodeState,
+  type PastState,
+  type UpgradeState,
+} from "@sealane/wire/api";
+import { awaitsRepair, recentRepairs, soundnessOf, unableToLead } from "@sealane/wire/internal";
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import type { AnsweredRequest } from "./requests.js";
 
@@ -159,7 +166,8 @@ function gaugesOf(reading: Reading): readonly GaugeValue[] {
   return [
     ...gaugeIf("backup_seqno", "The last entry of this node's newest backup.", backedUpSeqno),
     ...(vitals?.past === undefined ? [] : pastGauges(vitals.past, state?.nodeId)),
-    ...(vitals?.cache === undefined ? [] : cacheGauges(vitals.cache, vitals.hasScrubFailed === true)),
+    ...(vitals?.cache === undefined ? [] : cacheGauges(vitals.cache)),
+    ...(state === undefined ? [] : [damageGauge(state, vitals)]),
     ...(disk === undefined ? [] : diskGauges(disk)),
     ...(backedUp === undefined ? [] : [backupGauge(backedUp)]),
     ...(state === undefined ? [] : stateGauges(state, vitals?.past?.late, upgrade)),
@@ -183,7 +191,25 @@ function pastGauges(past: PastState, nodeId: string | undefined): readonly Gauge
     ...gaugeIf("first_seqno", "The first entry on this node's disk or in its archives.", own?.first),
     ...gaugeIf("first_on_disk_seqno", "The first entry on this node's disk.", own?.firstOnDisk),
     ...gaugeIf("service_first_seqno", "The first entry that any node which answers has. 1 is the whole past.", first),
+    ...(own ? repairGauges(own) : []),
   ];
+}
+
+function repairGauges(own: Holding): readonly GaugeValue[] {
+  const missing = (own.missing ?? []).reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  const [repaired, scrubbed] = [own.repairs?.at(-1)?.atMs, own.scrubbedMs].map((ms) => ms && ms / 1_000);
+  return [
+    ["missing_entries", "Entries that this node lacks, because its files are damaged.", missing],
+    ["recent_repairs", "Repairs of this node's files in the last 7 days, at most 8.", recentRepairs(own, Date.now())],
+    ...gaugeIf("repair_timestamp_seconds", "When the node last repaired a file, since 1970.", repaired),
+    ...gaugeIf("scrub_timestamp_seconds", "When the scrub last finished a pass over all files, since 1970.", scrubbed),
+  ];
+}
+
+/** A node that cannot build its state from its damaged files has no vitals. */
+function damageGauge(state: NodeState, vitals: Vitals | undefined): GaugeValue {
+  const isDamaged = vitals?.hasScrubFailed === true || awaitsRepair(state);
+  return ["scrub_failed", "1 while this node has a damaged file that it has not repaired yet.", Number(isDamaged)];
 }
 
 function gaugeIf(name: string, help: string, value: number | undefined): readonly GaugeValue[] {
@@ -219,14 +245,13 @@ function upgradeGauges({ formats, nodes, next, application }: UpgradeState): rea
   ];
 }
 
-function cacheGauges(cache: NonNullable<Vitals["cache"]>, hasScrubFailed: boolean): readonly GaugeValue[] {
+function cacheGauges(cache: NonNullable<Vitals["cache"]>): readonly GaugeValue[] {
   return [
     ["state_bytes", "All pages of the state, in memory or in pages.cache.", cache.stateBytes],
     ["cache_bytes", "The pages that are in memory.", cache.bytes],
     ["cache_limit_bytes", "The size of the cache. Pages that the disk refuses exceed it.", cache.bytesMax],
     ["cache_page_reads", "Pages that were read from pages.cache since the start.", cache.reads],
     ["cache_page_writes", "Pages that were written to pages.cache since the start.", cache.writes],
-    ["scrub_failed", "1 if the check of the files and indexes after the start has failed.", Number(hasScrubFailed)],
   ];
 }
 

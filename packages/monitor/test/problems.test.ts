@@ -44,6 +44,17 @@ test("other work that fails has a warning with its reason", async () => {
   ]);
 });
 
+test("a repair has a warning, and a node that waits for one is damaged and not ready", async () => {
+  const { lines, monitor, metrics } = await monitored();
+  monitor.observer({ type: "repaired", what: "ledger_1-22.committed", from: "the node at h:2", atMs: 0 });
+  expect(lines).toEqual(["warn: This node has repaired ledger_1-22.committed from the node at h:2. Check its disk."]);
+  const empty = { view: 0, lastSeqno: 0, committed: "0.0", nodes: [], channels: [], snapshots: { last: 0 } };
+  const state = () => ({ ...empty, phase: "pending", gap: true });
+  monitor.watch({ state, certificateEnds: new Map(), closed: new Promise(() => {}) } as never);
+  expect(await metrics()).toContain("sealane_scrub_failed 1");
+  expect(await (await fetch(`${monitor.url}/ready`)).text()).toMatch(/^not ready: .* other nodes to repair its files/);
+});
+
 test("a monitor that cannot answer says why, once", async () => {
   const { lines, monitor, metrics } = await monitored();
   const state = (): never => {
