@@ -66,6 +66,14 @@ export interface Health {
   /** The last committed transaction, if a node says it. */
   readonly committed: string | null;
   readonly warnings: readonly string[];
+  /** Only a folder has it. In a service, each node has its own. */
+  readonly upkeep?: Upkeep;
+}
+
+/** What a node or a folder has last done for its files. */
+export interface Upkeep {
+  readonly scrubbedMs: number | null;
+  readonly repair: { readonly what: string; readonly atMs: number } | null;
 }
 
 export interface Node {
@@ -80,6 +88,7 @@ export interface Node {
   readonly firstSeqno: number | null;
   readonly release: string | null;
   readonly uptimeMs: number | null;
+  readonly upkeep: Upkeep;
 }
 
 export interface Safeguard {

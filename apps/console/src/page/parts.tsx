@@ -104,8 +104,8 @@ export function Table(props: {
 
 /** The local time. Its title has the time in UTC. */
 export function Time({ ms }: { readonly ms: number | null }) {
-  if (ms === null) return <span class="muted">no time</span>;
-  const date = new Date(ms);
+  const date = new Date(ms ?? Number.NaN);
+  if (Number.isNaN(date.getTime())) return <span class="muted">no time</span>;
   return (
     <time dateTime={date.toISOString()} title={date.toISOString()}>
       {date.toLocaleString("sv")}

@@ -1,7 +1,7 @@
 /** Decides whether a folder takes writes, in words that name no cluster. It does no I/O. */
 import { firstHeld } from "@sealane/wire/api";
 import type * as views from "../views.js";
-import { migrationWarnings, type Seen, STALLED_MS } from "./health.js";
+import { fileWarnings, migrationWarnings, type Seen, STALLED_MS, upkeepOf } from "./health.js";
 
 /** @param others - Warnings that do not come from the state of the ledger. */
 export function folderHealthOf(seen: Seen, others: readonly string[]): views.Health {
@@ -9,11 +9,11 @@ export function folderHealthOf(seen: Seen, others: readonly string[]): views.Hea
   const first = (seen.past && firstHeld(seen.past)) ?? 1;
   const warnings = [...migrationWarnings(seen), ...others];
   if (problem !== null) warnings.push(`The last snapshot failed: ${problem}.`);
-  if (seen.past?.nodes.some(({ holds }) => holds?.damaged))
-    warnings.push("A file of the folder is damaged. `sealane status` says what to do.");
+  const holds = seen.past?.nodes[0]?.holds ?? undefined;
+  warnings.push(...fileWarnings("The folder", holds, true));
   if (first > 1)
     warnings.push(`The folder lacks the entries before ${first}, so their values have no history and no proof.`);
-  const rest = { nodes: [], committed: null, warnings };
+  const rest = { nodes: [], committed: null, warnings, upkeep: upkeepOf(holds) };
   const obstacle = obstacleIn(seen);
   if (obstacle !== undefined) return { state: "bad", text: "The ledger takes no writes", detail: obstacle, ...rest };
   const text = "The ledger takes writes";

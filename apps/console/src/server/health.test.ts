@@ -21,6 +21,11 @@ const a = state("a");
 const b = state("b");
 const c = state("c");
 const full = (id: string) => state(id, { disk: "full" });
+/** @param more - What the node `c` reports. */
+const pastWith = (more: object, ids = IDS) => ({
+  nodes: ids.map((id) => ({ id, holds: { first: 1, ...(id === "c" && more) }, answers: true })),
+});
+const repaired = (count: number) => ({ repairs: Array(count).fill({ what: "a\nb", atMs: Date.now() }) });
 const alone = state("c", { role: "candidate", primary: null }, "ab");
 
 test.each<[string, Seen["states"], Partial<Seen>, string, string]>([
@@ -91,7 +96,9 @@ test.each([
   ["waited for 10 s", "bad", {}, { stalledMs: STALLED_MS }],
   ["no currency", "bad", {}, { upgrade: { application: { failure: "no currency" } } }],
   ["snapshot failed: EIO", "warn", { snapshots: { problem: "EIO" } }, {}],
-  ["is damaged", "warn", {}, { past: { nodes: [{ id: "a", holds: { first: 1, damaged: true }, answers: true }] } }],
+  ["the entries 5 to 9", "warn", {}, { past: pastWith({ damaged: true, missing: [{ first: 5, last: 9 }] }, ["c"]) }],
+  ["Replace its disk", "warn", {}, { past: pastWith(repaired(3), ["c"]) }],
+  ["takes writes", "good", {}, { past: pastWith(repaired(2), ["c"]) }],
   ["entries before 20", "warn", {}, { past: { nodes: [{ id: "a", holds: { first: 20 }, answers: true }] } }],
 ])("a folder says %j, and names no cluster", (words, expected, own, more) => {
   const health = folderHealthOf({ states: [state("a", own)], isConfirmed: true, stalledMs: 0, ...more }, []);
@@ -99,6 +106,24 @@ test.each([
   expect(health).toMatchObject({ state: expected, nodes: [] });
   expect(said).toContain(words);
   expect(said).not.toMatch(/node|primary|majority/i);
+});
+
+test.each([
+  [2, "good", null],
+  [3, "warn", "It has needed 3 repairs in the last 7 days. Replace its disk."],
+])("a node with %d recent repairs shows the last one, and is %s", (count, state, note) => {
+  const past = pastWith({ ...repaired(count), scrubbedMs: 7 });
+  const health = healthOf({ states: [a, b, c], isConfirmed: true, stalledMs: 0, past });
+  expect(health.state).toBe(state);
+  expect(health.nodes[2]).toMatchObject({ state, note, upkeep: { scrubbedMs: 7, repair: { what: "a\\u000ab" } } });
+});
+
+test("a node that waits for a repair says so, also if no other node answers", () => {
+  const waiting = state("c", { phase: "pending", gap: true, role: "none", primary: null, nodes: [], channels: [] });
+  const words = expect.stringContaining("waits for other nodes to repair its files");
+  const { nodes } = healthOf({ states: [state("a", {}, "c"), b, waiting], isConfirmed: true, stalledMs: 0 });
+  expect(nodes[2]).toMatchObject({ state: "bad", role: "damaged", note: words });
+  expect(healthOf({ states: [waiting], isConfirmed: false })).toMatchObject({ state: "bad", detail: words });
 });
 
 test("the last good copy is named if all other nodes are damaged", () => {

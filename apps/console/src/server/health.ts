@@ -1,8 +1,9 @@
 /** Decides from what the nodes say whether writes commit. It does no I/O. */
-import { parseTxId } from "@sealane/wire";
+import { parseTxId, safeText } from "@sealane/wire";
 import {
   countsForMajorities,
   firstHeld,
+  type Holding,
   heldOnlyBy,
   moreThanHalf,
   type NetworkNode,
@@ -11,7 +12,18 @@ import {
   SILENT_MS_MAX,
   type UpgradeState,
 } from "@sealane/wire/api";
-import { type LateNode, lagText, soundnessOf, unableToLead } from "@sealane/wire/internal";
+import {
+  AWAITS_REPAIR,
+  awaitsRepair,
+  damageText,
+  failingDiskText,
+  hasFailingDisk,
+  type LateNode,
+  lagText,
+  repairAdvice,
+  soundnessOf,
+  unableToLead,
+} from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import { asSentence } from "./problems.js";
 
@@ -66,11 +78,26 @@ export function migrationWarnings({ upgrade }: Seen): readonly string[] {
   return failure === null ? [] : [`The migration ${JSON.stringify(current)} has failed: ${failure}`];
 }
 
+/** @param subject - The words that name the node or the folder. */
+export function fileWarnings(subject: string, holds: Holding | undefined, isAlone: boolean): readonly string[] {
+  const texts = holds === undefined ? [] : [damageText(holds, isAlone), failingDiskText(holds, Date.now())];
+  return texts.flatMap((text) => (text === undefined ? [] : `${subject} ${text}.`));
+}
+
+export function upkeepOf(holds: Holding | undefined): views.Upkeep {
+  const repair = holds?.repairs?.at(-1);
+  return {
+    scrubbedMs: holds?.scrubbedMs ?? null,
+    repair: repair === undefined ? null : { what: safeText(repair.what), atMs: repair.atMs },
+  };
+}
+
 function withPast(verdict: Verdict, past: PastState | undefined): Verdict {
   if (past === undefined || verdict.state === "bad") return verdict;
   const troubles = [
     ...(past.nodes.some(({ holds }) => holds?.gap) ? ["A node may have lost entries."] : []),
     ...(past.nodes.some(({ holds }) => holds?.damaged) ? ["A node has a damaged file."] : []),
+    ...(past.nodes.some(({ holds }) => holds && hasFailingDisk(holds, Date.now())) ? ["A disk keeps failing."] : []),
     ...((firstHeld(past) ?? 1) > 1 ? ["No node is known to have the oldest entries."] : []),
   ];
   return troubles.length === 0
@@ -102,6 +129,7 @@ function verdictOf(
   { isConfirmed, stalledMs, upgrade, late = [] }: Seen,
 ): Verdict {
   const stopped = (detail: string) => ({ state: "bad", text: "Writes do not commit", detail }) as const;
+  if (awaitsRepair(best)) return stopped(`Each node that answers ${AWAITS_REPAIR}. ${repairAdvice(false)}.`);
   const needed = moreThanHalf(voters.length);
   const count = (...states: readonly views.State[]) => voters.filter(({ state }) => states.includes(state)).length;
   const up = count("good", "warn");
@@ -140,14 +168,14 @@ function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past, lat
   const own = states.find(({ nodeId }) => nodeId === node.id);
   const lag = late?.find(({ id }) => id === node.id);
   const condition = conditionOf(node, own, best);
-  const holds = past?.nodes.find(({ id }) => id === node.id)?.holds;
+  const holds = past?.nodes.find(({ id }) => id === node.id)?.holds ?? undefined;
   const troubles = [
     ...(lag ? [`It ${lagText(lag, condition.state === "bad")}.`] : []),
     ...(unableToLead(upgrade).includes(node.id)
       ? ["It cannot lead. Start it with the application of the service."]
       : []),
     ...((own ?? holds)?.gap ? ["It may have lost entries. Keep all other nodes running until it has them again."] : []),
-    ...(holds?.damaged ? ["One of its files is damaged. `sealane status` says what to do."] : []),
+    ...fileWarnings("It", holds, past?.nodes.length === 1),
   ];
   const note = troubles.concat(condition.note ?? []).join(" ");
   return {
@@ -158,6 +186,7 @@ function nodeOf(node: NetworkNode, best: NodeState, { states, upgrade, past, lat
     committed: own?.committed ?? null,
     firstSeqno: holds?.first ?? null,
     uptimeMs: own?.uptimeMs ?? null,
+    upkeep: upkeepOf(holds),
     release: upgrade?.nodes.find(({ id }) => id === node.id)?.release?.release ?? null,
   };
 }
@@ -182,6 +211,7 @@ function conditionOf(
     const since = silentMs === null ? "It does not answer" : `It has been silent for ${Math.floor(silentMs / 1_000)} s`;
     return { state: "bad", role: "down", note: `${since}. Start it again.` };
   }
+  if (awaitsRepair(own)) return { state: "bad", role: "damaged", note: `It ${AWAITS_REPAIR}.` };
   if (own.disk === "full") return { state: "bad", role, note: "Its disk is full, so it stores nothing." };
   if (best.role === "primary" && isSilent)
     return { state: "bad", role: "cut off", note: "It runs, but the primary does not hear it." };
