@@ -32,7 +32,7 @@ export const SILENT_MS_MAX = 2_000;
 /** This text follows the name of a node for which `awaitsRepair` holds. */
 export const AWAITS_REPAIR = "waits for other nodes to repair its files";
 
-/** Whether a node cannot build its state from its damaged files. It needs no vote of the members. */
+/** Whether a node cannot build its state from its damaged files. It needs no members' votes. */
 export function awaitsRepair({ phase, gap }: NodeState): boolean {
   return phase === "pending" && gap === true;
 }
