@@ -111,5 +111,6 @@ function fakeNode(index: number, count: number): NodeView {
     apiUrl: `https://127.0.0.1:${4601 + index}`,
     dataDir: `/tmp/sealane-demo/node${index}`,
     fault: null,
+    damage: null,
   };
 }

@@ -13,7 +13,7 @@ const WAIT_MS = 240_000;
 /** There are fewer places for the focus on the page. */
 const TABS_MAX = 400;
 
-const TOUR = ["join", "write", "kill", "wire", "prove", "flip", "show", "cut", "heal", "stranger"];
+const TOUR = ["join", "write", "kill", "wire", "prove", "flip", "show", "cut", "heal", "damage", "stranger"];
 const ATTACKS = {
   replay: ["Replay a message", "replayed-counter"],
   sender: ["Forge a sender", "bad-tag"],
@@ -96,6 +96,7 @@ export async function takeTour(width: number): Promise<void> {
   await page.keyboard.press("Enter");
   await page.locator(".diagram .parts", { hasText: /the classical half.*the post-quantum half.*1,568 B/s }).waitFor();
   await page.locator(".verdict.broken").waitFor();
+  expect(await text(page, ".nodes .damage")).toMatch(/^It has repaired ledger_\S+ from /);
   await page.locator(".shown-proof dd", { hasText: "coffee" }).waitFor();
   expect(await barriers(page)).toEqual([]);
 

@@ -33,6 +33,7 @@ export class ManagedNode {
   #state: NodeState | undefined;
   #reported: NodeState | undefined;
   #fault: string | undefined;
+  #damage: NodeView["damage"] = null;
   #exited: Promise<void> = Promise.resolve();
 
   constructor(index: number, settings: Omit<NodeSettings, "service">, listener: NodeListener) {
@@ -96,7 +97,13 @@ export class ManagedNode {
       apiUrl: this.apiUrl,
       dataDir: this.settings.dataDir,
       fault: this.#fault ?? null,
+      damage: this.#damage,
     };
+  }
+
+  showDamage(damage: NodeView["damage"]): void {
+    this.#damage = damage;
+    this.#listener.changed();
   }
 
   /**

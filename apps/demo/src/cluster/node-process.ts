@@ -19,6 +19,8 @@ const STATE_EVERY_MS = 500;
  * start.
  */
 const STOP_TIMEOUT_MS = 8_000;
+/** A visitor who damages a file should see the repair within seconds. */
+const SCRUB_EVERY_MS = 5_000;
 
 const batch = new EventBatch();
 const observation = new Observation();
@@ -50,6 +52,7 @@ async function run(settings: NodeSettings): Promise<void> {
       node: { host: LOOPBACK, port: settings.nodePort, published: settings.published },
       api: { host: LOOPBACK, port: settings.apiPort },
       ...settings.timeouts,
+      scrubEveryMs: SCRUB_EVERY_MS,
       signal: abort.signal,
       observer: (event) => {
         const observed = observation.describe(event, Date.now());

@@ -76,6 +76,8 @@ export class Observation {
         return { ...local, group: "role", peer: event.node, what: "replaced" };
       case "snapshot-failed":
         return { ...local, group: "rejected", what: "snapshot", detail: event.problem };
+      case "repaired":
+        return { ...local, group: "repair", what: event.what, detail: `from ${event.from}` };
       case "joiner":
         return { ...local, group: "joining", peer: event.id, direction: "received", what: "join-request" };
       case "asked":
@@ -98,7 +100,6 @@ export class Observation {
       case "web-certificate":
       case "snapshot-skipped":
       case "rebuilding":
-      case "repaired":
       case "skipped-ahead":
       case "problem":
       case "issuer":

@@ -61,7 +61,7 @@ export async function setLink({ a, b }: LinkView, cut: boolean): Promise<void> {
 }
 
 function Node({ node }: { readonly node: NodeView }) {
-  const { index, id, fault, process } = node;
+  const { index, id, fault, damage, process } = node;
   const name = nodeName(index);
   const act = async (action: NodeAction) => {
     showCommands(effectCommands);
@@ -80,6 +80,7 @@ function Node({ node }: { readonly node: NodeView }) {
       <span class="facts">
         {fault ?? `${whole(committedSeqno(node))} entries committed`}
         {id !== null && <span class="mono"> {shortId(id)}</span>}
+        {damage !== null && <span class={damage.isRepaired ? "damage" : "damage fault"}>{damage.text}</span>}
       </span>
       <span class="buttons">
         {process === "down" ? (

@@ -8,7 +8,7 @@ import { effectCommands, ledgerCommands, proofCommands } from "./commands.js";
 import { carryOut } from "./health.js";
 import { addNode, killNode, setLink } from "./nodes.js";
 import { anyRecord, CARGO, writeRecord } from "./record.js";
-import { cluster, links, liveNode, nodes, primary, trouble, voters, when } from "./store.js";
+import { cluster, links, liveNode, nodes, post, primary, trouble, voters, when } from "./store.js";
 import { showCommands, Terminal } from "./terminal.js";
 import { readWire } from "./wire.js";
 
@@ -36,6 +36,7 @@ const STEPS: readonly Step[] = [
   { name: "show", title: "Show it to an auditor", target: "#auditor", result: ".shown-proof", run: show },
   { name: "cut", title: "Cut a link", target: "#nodes", result: ".nodes", run: cut },
   { name: "heal", title: "Heal it", target: "#nodes", result: ".nodes", run: heal },
+  { name: "damage", title: "Damage a node's file", target: "#nodes", result: ".nodes", run: damage },
   { name: "stranger", title: "Let a stranger knock", target: "#attacks", result: ".outcome", run: stranger },
 ];
 
@@ -210,6 +211,17 @@ async function heal(): Promise<string | undefined> {
   if (!(await when(() => links.value.every((link) => !link.cut) && haveAll(), STEP_TIMEOUT_MS))) return undefined;
   showCommands(effectCommands);
   return "All nodes have the same entries again. The one that was cut off got what it had missed.";
+}
+
+async function damage(): Promise<string | undefined> {
+  if ((await anyRecord()) === undefined) return undefined;
+  const victim = nodes.value.find((node) => isUp(node) && node.role !== "primary") ?? liveNode.value;
+  if (victim === undefined) return undefined;
+  const name = nodeName(victim.index);
+  showCommands(effectCommands, victim);
+  said.value = `We change one bit on the disk of ${name}, and tell nobody. It checks its files every few seconds here…`;
+  if ((await post(`/api/nodes/${victim.index}/damage`)) === undefined) return undefined;
+  return `${name} found the wrong bit by itself. It fetched the entry from another node, checked it against the signed hashes, and repaired its file.`;
 }
 
 async function stranger(): Promise<string | undefined> {

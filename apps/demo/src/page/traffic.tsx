@@ -16,6 +16,7 @@ const GROUP_NAMES: Readonly<Record<ExchangeRow["group"], string>> = {
   rejected: "Refused",
   channel: "Channel",
   role: "Role",
+  repair: "Repair",
 };
 
 export function Traffic() {

@@ -3,7 +3,7 @@
  * of it really happens: the bytes go to the node, and the reason comes from the node's own log.
  */
 import { randomBytes } from "node:crypto";
-import { mkdtemp, open, rm } from "node:fs/promises";
+import { cp, mkdtemp, open, rm } from "node:fs/promises";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -68,7 +68,7 @@ export class Attacks {
     stranger: () => this.#stranger(),
     disk: () => this.#cluster.change(() => new OldDisk(this.#cluster).run()),
   };
-  #running: AttackName | undefined;
+  #running: AttackName | "damage" | undefined;
 
   constructor(cluster: Cluster, wiretap: Wiretap) {
     this.#cluster = cluster;
@@ -82,10 +82,42 @@ export class Attacks {
 
   /** @throws {DemoError} when the attack cannot be made now. */
   async run(attack: AttackName): Promise<AttackView> {
+    return { attack, ...(await this.#alone(attack, this.#attacks[attack])) };
+  }
+
+  /**
+   * Changes one bit of a committed entry, as a failing disk does, and waits for the repair.
+   * @throws {DemoError} when no other node could send a good copy.
+   */
+  damage(victim: number): Promise<void> {
+    const cluster = this.#cluster;
+    const node = cluster.node(victim);
+    return this.#alone("damage", async () => {
+      if (!cluster.active.some((other) => other !== victim && !cluster.isCut(other, victim)))
+        throw new DemoError("A repair needs two nodes that can talk. Start one first.");
+      const directory = join(cluster.dataDir(victim), "ledger");
+      const entry = await this.#signedWrite(victim, directory);
+      await flipLastBit(directory, entry);
+      node.showDamage({ isRepaired: false, text: `One bit of entry ${entry.seqno} is wrong in ${entry.file}.` });
+      try {
+        const { what, detail } = await this.#event(
+          "the node repairs its file",
+          [victim],
+          ({ group }) => group === "repair",
+        );
+        node.showDamage({ isRepaired: true, text: `It has repaired ${what} ${detail}.` });
+      } catch (error) {
+        node.showDamage(null);
+        throw error;
+      }
+    });
+  }
+
+  async #alone<T>(name: AttackName | "damage", work: () => Promise<T>): Promise<T> {
     if (this.#running !== undefined) throw new DemoError("Another attack is under way. Wait for its end.");
-    this.#running = attack;
+    this.#running = name;
     try {
-      return { attack, ...(await this.#attacks[attack]()) };
+      return await work();
     } finally {
       this.#running = undefined;
     }
@@ -183,29 +215,25 @@ export class Attacks {
     };
   }
 
-  /** Changes a byte in the file, lets the verifier read it, and puts the byte back. */
+  /** It changes a copy, because the node could repair its file before the verifier reads it. */
   async #changeLedger(): Promise<Outcome> {
     const victim = this.#backup() ?? this.#cluster.live();
-    const directory = join(this.#cluster.dataDir(victim), "ledger");
-    const entry = await this.#signedWrite(victim, directory);
-    const at = entry.offset + entry.bytes.length - 1;
-    const byte = entry.bytes.at(-1) ?? 0;
-    // The node may rename the file meanwhile, but the open file stays the same.
-    const file = await open(join(directory, entry.file), "r+");
+    const directory = await mkdtemp(join(tmpdir(), "sealane-ledger-"));
     try {
-      await file.write(Uint8Array.of(byte ^ 1), 0, 1, at);
+      await cp(join(this.#cluster.dataDir(victim), "ledger"), directory, { recursive: true });
+      const entry = await this.#signedWrite(victim, directory);
+      await flipLastBit(directory, entry);
       const result = await verifyLedger(ledgerDirectory(directory), { suite });
       if (result.ok)
         throw new DemoError("The verifier has found nothing. That is a fault of Sealane: please report it.");
       return {
         node: victim,
         code: result.code,
-        done: `We changed one bit in ${entry.file} of Node ${victim}, and put it back after the check.`,
+        done: `We copied the ledger of Node ${victim}, and changed one bit in ${entry.file}.`,
         reason: `The verifier stops at entry ${result.at.seqno}: ${result.message}. The signed tree covers every byte.`,
       };
     } finally {
-      await file.write(Uint8Array.of(byte), 0, 1, at);
-      await file.close();
+      await rm(directory, { recursive: true, force: true });
     }
   }
 
@@ -295,19 +323,32 @@ export class Attacks {
    * @param codes - The expected reasons, or how they begin.
    */
   async #refusal(nodes: readonly number[], codes: readonly string[]): Promise<Pick<Outcome, "node" | "code">> {
-    let refused: Pick<Outcome, "node" | "code"> | undefined;
+    const isRefusal = ({ group, what }: ObservedEvent) =>
+      group === "rejected" && codes.some((code) => what.startsWith(code));
+    const { node, what } = await this.#event("a node refuses the attack", nodes, isRefusal);
+    return { node, code: what };
+  }
+
+  /** Waits for the next such event of one of the nodes. */
+  #event(what: string, nodes: readonly number[], matches: (event: ObservedEvent) => boolean) {
+    let found: (ObservedEvent & { readonly node: number }) | undefined;
     const unsubscribe = this.#cluster.subscribe({
       changed: () => undefined,
       observed: (node, events) => {
-        const isRefusal = ({ group, what }: ObservedEvent) =>
-          group === "rejected" && codes.some((code) => what.startsWith(code));
-        const code = nodes.includes(node) ? events.find(isRefusal)?.what : undefined;
-        if (code !== undefined) refused ??= { node, code };
+        const event = nodes.includes(node) ? events.find(matches) : undefined;
+        found ??= event && { ...event, node };
       },
     });
     const options = { timeoutMs: REFUSAL_TIMEOUT_MS, signal: this.#cluster.signal };
-    return until("a node refuses the attack", () => refused, options).finally(unsubscribe);
+    return until(what, () => found, options).finally(unsubscribe);
   }
+}
+
+async function flipLastBit(directory: string, { file, offset, bytes }: PlacedEntry): Promise<void> {
+  const handle = await open(join(directory, file), "r+");
+  await handle
+    .write(Uint8Array.of((bytes.at(-1) ?? 0) ^ 1), 0, 1, offset + bytes.length - 1)
+    .finally(() => handle.close());
 }
 
 function frameOf(type: FrameType, sender: NodeId, parts: readonly Uint8Array[]): Uint8Array {

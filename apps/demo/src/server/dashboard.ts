@@ -68,6 +68,8 @@ export function dashboard(cluster: Cluster, wiretap: Wiretap): Dashboard {
         return cluster.restart(node);
       case "remove":
         return cluster.remove(node);
+      case "damage":
+        return attacks.damage(node);
       case "rekey":
         await cluster.node(node).stop();
         await cluster.restart(node);

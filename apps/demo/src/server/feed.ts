@@ -33,6 +33,8 @@ export interface NodeView {
   readonly dataDir: string;
   /** Why the process ended by itself, in one sentence. */
   readonly fault: string | null;
+  /** What has become of the file that the visitor has damaged last, in one sentence. */
+  readonly damage: { readonly isRepaired: boolean; readonly text: string } | null;
 }
 
 /** Whether a node runs and takes part in the service. */
@@ -137,7 +139,15 @@ export interface MeetingView {
   readonly steps: readonly StepView[];
 }
 
-export type ExchangeGroup = "exchange" | "header" | "forwarded" | "rejected" | "channel" | "role" | "joining";
+export type ExchangeGroup =
+  | "exchange"
+  | "header"
+  | "forwarded"
+  | "rejected"
+  | "channel"
+  | "role"
+  | "joining"
+  | "repair";
 
 /** One row of the list of messages. */
 export interface ExchangeRow {
@@ -187,8 +197,11 @@ export interface FeedMessages {
   readonly meeting: MeetingView;
 }
 
-/** `rekey` restarts a node, so that it loses its keys, and then writes a record through it. */
-export const ACTIONS = ["stop", "kill", "restart", "remove", "rekey"] as const;
+/**
+ * `rekey` restarts a node, so that it loses its keys, and then writes a record through it. `damage`
+ * changes one bit in its ledger, and ends when the node has repaired that.
+ */
+export const ACTIONS = ["stop", "kill", "restart", "remove", "rekey", "damage"] as const;
 export type NodeAction = (typeof ACTIONS)[number];
 
 export const ATTACKS = ["replay", "sender", "certificate", "flip", "init", "ledger", "stranger", "disk"] as const;
