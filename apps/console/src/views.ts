@@ -71,7 +71,7 @@ export interface Health {
 }
 
 /** What a node or a folder has last done for its files. */
-export interface Upkeep {
+interface Upkeep {
   readonly scrubbedMs: number | null;
   readonly repair: { readonly what: string; readonly atMs: number } | null;
 }
@@ -88,7 +88,7 @@ export interface Node {
   readonly firstSeqno: number | null;
   readonly release: string | null;
   readonly uptimeMs: number | null;
-  readonly upkeep: Upkeep;
+  readonly upkeep?: Upkeep;
 }
 
 export interface Safeguard {

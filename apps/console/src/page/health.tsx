@@ -1,7 +1,7 @@
 /** Whether writes commit, the nodes, the backup and the witnesses. */
 import type { ComponentChildren } from "preact";
 import { shortId } from "../ui/format.js";
-import type { Health as HealthView, Node, Safeguard, Upkeep } from "../views.js";
+import type { Health as HealthView, Node, Safeguard } from "../views.js";
 import { useAnswer } from "./ask.js";
 import { Sentence, Table, Time } from "./parts.js";
 
@@ -34,18 +34,16 @@ export function Health({ health, isFolder }: { readonly health: HealthView | und
         <SafeguardCard title="Backup" name="backup" />
         <SafeguardCard title="Witnesses" name="witnesses" />
       </div>
-      {isFolder ? (
-        <>
-          <h2>Files</h2>
-          {health?.upkeep && <Files {...health.upkeep} />}
-          <p class="note">
-            The ledger searches its files for damage while it is open. To check every entry now, run{" "}
-            <code>sealane ledger verify</code>.
-          </p>
-        </>
-      ) : (
-        <Nodes nodes={health?.nodes ?? []} />
-      )}
+      {!isFolder && <Nodes nodes={health?.nodes ?? []} />}
+      <h2>Files</h2>
+      {health && <Files {...health} />}
+      {health?.nodes.map((node) => (
+        <Files key={node.id} {...node} />
+      ))}
+      <p class="note">
+        The scrub slowly searches all files for damage. To check every entry now, run <code>sealane ledger verify</code>
+        .
+      </p>
     </div>
   );
 }
@@ -54,7 +52,7 @@ function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
   return (
     <>
       <h2>Nodes</h2>
-      <Table name="Nodes" heads={["State", "Address", "Id", "Committed", "Holds", "Files", "Release", "Up for"]}>
+      <Table name="Nodes" heads={["State", "Address", "Id", "Committed", "Holds", "Release", "Up for"]}>
         {nodes.map((node) => (
           <NodeRow key={node.id} node={node} />
         ))}
@@ -125,25 +123,26 @@ function NodeRow({ node }: { readonly node: Node }) {
         {committed ?? "–"}
       </td>
       <td data-head="Holds">{holdsText(node)}</td>
-      <td data-head="Files">
-        <Files {...node.upkeep} />
-      </td>
       <td data-head="Release">{release ?? "–"}</td>
       <td data-head="Up for">{uptimeMs === null ? "–" : span(uptimeMs)}</td>
     </tr>
   );
 }
 
-function Files({ scrubbedMs, repair }: Upkeep) {
+function Files({ address, upkeep }: Partial<Pick<Node, "address" | "upkeep">>) {
+  if (upkeep === undefined) return null;
+  const { scrubbedMs, repair } = upkeep;
   return (
-    <div>
-      <p>Last scrub: {scrubbedMs === null ? "–" : <Time ms={scrubbedMs} />}</p>
+    <p>
+      {address !== undefined && <span class="mono">{address} </span>}
+      Last scrub: {scrubbedMs === null ? "none reported" : <Time ms={scrubbedMs} />}.
       {repair !== null && (
-        <p>
-          Last repair: <bdi class="mono">{repair.what}</bdi>, <Time ms={repair.atMs} />
-        </p>
+        <>
+          {" "}
+          Last repair: <bdi class="mono">{repair.what}</bdi> at <Time ms={repair.atMs} />.
+        </>
       )}
-    </div>
+    </p>
   );
 }
 

@@ -84,7 +84,7 @@ export function fileWarnings(subject: string, holds: Holding | undefined, isAlon
   return texts.flatMap((text) => (text === undefined ? [] : `${subject} ${text}.`));
 }
 
-export function upkeepOf(holds: Holding | undefined): views.Upkeep {
+export function upkeepOf(holds: Holding | undefined): NonNullable<views.Node["upkeep"]> {
   const repair = holds?.repairs?.at(-1);
   return {
     scrubbedMs: holds?.scrubbedMs ?? null,
