@@ -34,13 +34,16 @@ export function Health({ health, isFolder }: { readonly health: HealthView | und
         <SafeguardCard title="Backup" name="backup" />
         <SafeguardCard title="Witnesses" name="witnesses" />
       </div>
-      {isFolder ? (
-        <p class="note">
-          The console does not search the folder for damage. <code>sealane ledger verify</code> reads every entry.
-        </p>
-      ) : (
-        <Nodes nodes={health?.nodes ?? []} />
-      )}
+      {!isFolder && <Nodes nodes={health?.nodes ?? []} />}
+      <h2>Files</h2>
+      {health && <Files {...health} />}
+      {health?.nodes.map((node) => (
+        <Files key={node.id} {...node} />
+      ))}
+      <p class="note">
+        The scrub slowly searches all files for damage. To check every entry now, run <code>sealane ledger verify</code>
+        .
+      </p>
     </div>
   );
 }
@@ -123,6 +126,23 @@ function NodeRow({ node }: { readonly node: Node }) {
       <td data-head="Release">{release ?? "–"}</td>
       <td data-head="Up for">{uptimeMs === null ? "–" : span(uptimeMs)}</td>
     </tr>
+  );
+}
+
+function Files({ address, upkeep }: Partial<Pick<Node, "address" | "upkeep">>) {
+  if (upkeep === undefined) return null;
+  const { scrubbedMs, repair } = upkeep;
+  return (
+    <p>
+      {address !== undefined && <span class="mono">{address} </span>}
+      Last scrub: {scrubbedMs === null ? "none reported" : <Time ms={scrubbedMs} />}.
+      {repair !== null && (
+        <>
+          {" "}
+          Last repair: <bdi class="mono">{repair.what}</bdi> at <Time ms={repair.atMs} />.
+        </>
+      )}
+    </p>
   );
 }
 
