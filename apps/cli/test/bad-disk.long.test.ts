@@ -21,8 +21,8 @@ const again = ({ dataDir }: RunningNode, ...flags: readonly string[]) => run(dat
 const ledgerOf = ({ dataDir }: RunningNode): string => join(dataDir, "ledger");
 
 async function statusOf({ service }: RunningNode) {
-  const { code, stdout } = await sealane(["status", ...service]);
-  return { code, stdout };
+  const { code, stdout, stderr } = await sealane(["status", ...service]);
+  return { code, stdout: stdout || stderr };
 }
 
 /** @returns the transaction of each record. Each value is its key, filled up to `bytes`. */

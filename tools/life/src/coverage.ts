@@ -17,13 +17,13 @@ const OTHER_TASKS: Readonly<Record<string, string>> = {
   "See who decides": "It changes nothing.",
   "Change your mind": "A ballot that is taken back has no effect.",
   "Sign with a key that is not in a file": "The service gets the same ballot as with a key in a file.",
-  "When a command refuses a directory": "Such a command changes no file.",
 };
 
 /** The columns that check each promise in docs/guarantees.md, or why no column does. */
 const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Committed writes stay": ["reads", "history"],
   "A bad disk loses no write": ["reads", "history", "copies"],
+  "A service repairs itself": ["history", "copies", "backup"],
   "Reads are up to date": ["reads", "history"],
   "Appended records never change": ["events"],
   "The past stays readable": ["history", "copies"],

@@ -56,6 +56,7 @@ export function namesOf(way: Way, { stopped }: World): string[] {
     "behind.valid",
     "behind.kept",
     "damaged",
+    "scrub.json",
     "ledger/ledger_1",
     PLANTED_SNAPSHOT,
   ];

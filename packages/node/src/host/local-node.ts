@@ -5,7 +5,7 @@
 
 import { warningsOf } from "@sealane/attestation/policy";
 import { LostPageError } from "@sealane/kv/internal";
-import { type NodeId, parseTxId, seqno, view } from "@sealane/wire";
+import { type NodeId, seqno, view } from "@sealane/wire";
 import { countsForMajorities, type NodeState, standingOf, type UpgradeState } from "@sealane/wire/api";
 import { FaultError, unlessThrown } from "../base/errors.js";
 import type { Vitals } from "../base/vitals.js";
@@ -15,10 +15,9 @@ import { isEndorsedFor } from "../core/state/identity.js";
 import type { FileEndpoint } from "./api/api-server.js";
 import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
-import { LostChunkError } from "./directory/own-files.js";
+import type { LostChunkError } from "./directory/own-files.js";
 import { NodePages, PAGES_FILE, unlessLostPage } from "./directory/page-storage.js";
 import { scrubIndexes } from "./directory/scrub-indexes.js";
-import { survey } from "./directory/survey.js";
 import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
@@ -28,6 +27,7 @@ import { deadline } from "./shared/deadline.js";
 import { Deferred } from "./shared/deferred.js";
 import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
 import type { NodeKeys } from "./shared/keyring.js";
+import { isRepairable, resumeAfterLoss } from "./start/after-loss.js";
 import type { Beginning, Site, Starter } from "./start/beginning.js";
 import { resume } from "./start/resume.js";
 import type { SiteWithPeers, WithPeers } from "./with-peers.js";
@@ -259,32 +259,12 @@ export class LocalNode implements RunningNode {
     await this.#enter((site) => resume(site, keyring, staleMap));
   }
 
-  /** Whether a start may get a chunk back that was removed or replaced under the running node. */
-  #mayRepair({ keyring }: NodeHost, error: unknown): error is LostChunkError {
-    const { keys, settings } = this.#site;
-    const hasSource = keyring.nodes.some(({ id }) => id !== keys.id) || (settings.archives ?? []).length > 0;
-    return error instanceof LostChunkError && hasSource && keys.attested === undefined && this.#isRareLoss();
-  }
-
-  /** Like `#rebuild`. @throws the error if more than chunks is gone. */
+  /** Like `#rebuild`. */
   async #repair(host: NodeHost, error: LostChunkError): Promise<void> {
-    const { dataDir, keys } = this.#site;
     this.#host = undefined;
     this.#asked = host.serviceCertificate;
     await host.stop(true).catch(() => {}); // It fails for the same reason.
-    const held = await survey(dataDir).catch(() => undefined);
-    if (held?.type !== "node" || held.keys.id !== keys.id || held.keyring === undefined) throw error;
-    // An older copy of the whole directory has an older vote, and may lack a ledger secret.
-    if (!(await dataDir.hasOwnRecord()) || held.keyring.ledgerSecrets.length < host.keyring.ledgerSecrets.length)
-      throw error;
-    await dataDir.disk.makeDirectory(dataDir.ledgerPath);
-    await this.#enter(async (site) => {
-      const begun = await resume(site, host.keyring);
-      if (begun.state.gap || begun.state.lastSeqno >= parseTxId(host.state.committed).seqno) return begun;
-      // The record of a node that is alone may not show the loss.
-      await begun.ledger.close();
-      throw error;
-    });
+    await this.#enter((site) => resumeAfterLoss(site, host, error));
   }
 
   async #takePart(beginning: Beginning): Promise<void> {
@@ -300,7 +280,7 @@ export class LocalNode implements RunningNode {
     const host: NodeHost = new NodeHost(this.#site, this.#ports, beginning, (error) => {
       if (this.#stop !== undefined) this.#fail(error);
       else if (this.#site.pages?.lost !== undefined) this.#keepDirectory(this.#rebuild(host)).catch(this.#fail);
-      else if (this.#mayRepair(host, error)) this.#keepDirectory(this.#repair(host, error)).catch(this.#fail);
+      else if (isRepairable(this.#site, host.keyring, error) && this.#isRareLoss()) this.#keepDirectory(this.#repair(host, error)).catch(this.#fail);
       else this.#fail(error);
     });
     this.#host = host;

@@ -350,9 +350,12 @@ export class NodeHost {
         break;
       case "truncate":
       case "persist":
-      case "commit":
       case "bind":
         this.#storage.handle(output);
+        break;
+      case "commit":
+        this.#storage.handle(output);
+        if (output.reconfigures) this.noteNodes();
         break;
       case "snapshot-piece":
       case "snapshot-dropped":

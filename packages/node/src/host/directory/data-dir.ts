@@ -256,7 +256,7 @@ export class DataDir {
 
   /** Whether the files have the vote that this process has last written. */
   async hasOwnRecord(): Promise<boolean> {
-    const found = await this.findHardState().catch(() => undefined);
+    const found = await this.findHardState();
     return found !== undefined && found.view === this.#written?.view && found.votedFor === this.#written.votedFor;
   }
 
