@@ -14,6 +14,7 @@ import {
   effectCommands,
   ledgerCommands,
   proofCommands,
+  repairCommands,
   wireCommands,
   writeCommands,
 } from "../src/page/commands.js";
@@ -72,6 +73,7 @@ test("the programs", async () => {
     decrypt: decryptCommands(target, txId),
     auditor: auditorCommands(target, "vega-1", txId),
     effect: effectCommands(target),
+    repair: repairCommands(target),
   };
   for (const [name, { typescript }] of Object.entries(programs)) {
     const file = new URL(`${name}.ts`, folder);
@@ -84,6 +86,7 @@ test("the programs", async () => {
     [[], expect.any(Number)],
     [expect.objectContaining({ txId: parseTxId(txId) })],
     [expect.objectContaining({ nodeId: target.node.id })],
+    [expect.stringContaining('"holds"')],
   ]);
   print.mockRestore();
 });

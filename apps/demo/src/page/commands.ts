@@ -145,6 +145,11 @@ export function effectCommands(target: CommandTarget): Commands {
   };
 }
 
+export function repairCommands(target: CommandTarget): Commands {
+  const typescript = inClient(target, 'console.log(JSON.stringify(await client.call("GET /node/past")));');
+  return { ...effectCommands(target), curl: curlOf(target, "/node/past"), typescript };
+}
+
 export function attackCommands(target: CommandTarget, attack: AttackName): Commands {
   const commands = effectCommands(target);
   return attack === "ledger" || attack === "disk" ? { ...commands, sealane: verifyLedger(target) } : commands;

@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import { isUp, nodeName } from "../server/feed.js";
 import { attack } from "./attacks.js";
 import { showProof } from "./auditor.js";
-import { effectCommands, ledgerCommands, proofCommands } from "./commands.js";
+import { effectCommands, ledgerCommands, proofCommands, repairCommands } from "./commands.js";
 import { carryOut } from "./health.js";
 import { addNode, killNode, setLink } from "./nodes.js";
 import { anyRecord, CARGO, writeRecord } from "./record.js";
@@ -218,7 +218,7 @@ async function damage(): Promise<string | undefined> {
   const victim = nodes.value.find((node) => isUp(node) && node.role !== "primary") ?? liveNode.value;
   if (victim === undefined) return undefined;
   const name = nodeName(victim.index);
-  showCommands(effectCommands, victim);
+  showCommands(repairCommands, victim);
   said.value = `We change one bit on the disk of ${name}, and tell nobody. It checks its files every few seconds here…`;
   if ((await post(`/api/nodes/${victim.index}/damage`)) === undefined) return undefined;
   return `${name} found the wrong bit by itself. It fetched the entry from another node, checked it against the signed hashes, and repaired its file.`;

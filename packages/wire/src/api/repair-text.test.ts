@@ -7,7 +7,7 @@ const range = (first: number, last = first) => ({ first, last });
 
 test.each([
   [[range(5, 9), range(12)], /lacks the entries 5 to 9, 12\. It repairs itself.*Start the other nodes, or give/],
-  [[range(5)], /lacks the entry 5\./],
+  [[range(5)], /lacks entry 5\./],
   [[], /lacks no entries\./],
   [undefined, /Upgrade it$/],
 ])("a damaged node that lacks %j says so, and what to do", (missing, text) => {

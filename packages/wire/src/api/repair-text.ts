@@ -10,7 +10,7 @@ export function damageText({ damaged, missing }: Holding, isAlone: boolean): str
   if (missing === undefined) return "has a damaged file, and its release cannot repair that. Upgrade it";
   const ranges = missing.map(({ first, last }) => (first === last ? `${first}` : `${first} to ${last}`));
   const isOne = missing.length === 1 && missing[0]?.first === missing[0]?.last;
-  const lacks = missing.length === 0 ? "no entries" : `the ${isOne ? "entry" : "entries"} ${ranges.join(", ")}`;
+  const lacks = missing.length === 0 ? "no entries" : `${isOne ? "entry" : "the entries"} ${ranges.join(", ")}`;
   return `has a damaged file, and lacks ${lacks}. ${repairAdvice(isAlone)}`;
 }
 
