@@ -30,6 +30,7 @@ import {
 } from "@sealane/wire/messages";
 import { signBallot } from "../cluster/ballots.js";
 import type { Cluster } from "../cluster/cluster.js";
+import { demoApp } from "../cluster/demo-user.js";
 import type { ObservedEvent } from "../cluster/node-messages.js";
 import { LOOPBACK } from "../cluster/ports.js";
 import { until } from "../cluster/until.js";
@@ -243,7 +244,7 @@ export class Attacks {
     const serviceCertificate = cluster.serviceCertificate ?? "";
     const dir = await mkdtemp(join(tmpdir(), "sealane-stranger-"));
     const service = { type: "join", url: cluster.node(cluster.live()).apiUrl, serviceCertificate } as const;
-    const stranger = await startNode({ dataDir: join(dir, "node"), service });
+    const stranger = await startNode({ dataDir: join(dir, "node"), service, app: demoApp });
     stranger.ready.catch(() => undefined);
     try {
       const asked = async () => {
