@@ -22,7 +22,7 @@ import type { Problems } from "../shared/problems.js";
 import { ApiGuests, CONNECTIONS_MAX, SHORT_BODY_BYTES } from "./api-guests.js";
 import { callerOf, refuseForeignPage } from "./caller.js";
 import { checkHeaders, headersOf, NO_STORE, plainBody, targetOf, unreadable } from "./http-forms.js";
-import { type SessionOpener, sessionServer } from "./session-server.js";
+import { type SessionHandlers, sessionServer } from "./session-server.js";
 import type { WebPages } from "./web-pages.js";
 
 /** A client has this many ms to send a whole request. */
@@ -79,11 +79,8 @@ export interface FileAnswer {
 /** @param gone - Aborted if the client disconnects before the answer. Only given for reads. */
 export type ApiHandler = (request: ApiRequest, gone?: AbortSignal) => Promise<Answer | FileAnswer>;
 
-export interface ApiHandlers {
+export interface ApiHandlers extends SessionHandlers {
   readonly handleRequest: ApiHandler;
-  readonly openSession: SessionOpener;
-  /** Returns the id of the node's last committed transaction. */
-  readonly lastCommit?: () => string | undefined;
 }
 
 export interface Listening {
@@ -112,7 +109,7 @@ export class ApiServer {
   private constructor(
     options: Listening,
     identity: TlsIdentity | undefined,
-    { handleRequest, openSession, lastCommit }: ApiHandlers,
+    { handleRequest, ...sessions }: ApiHandlers,
     { handshakeMs, sendMs, silenceMs }: ApiTimeouts,
   ) {
     const { pages, connectionsMax = CONNECTIONS_MAX, idleMs = KEEP_ALIVE_MS, tlsMin } = options;
@@ -137,7 +134,7 @@ export class ApiServer {
     );
     this.#server.maxConnections = connectionsMax;
     this.#server.on("clientError", refuseUnreadable);
-    this.#server.on("upgrade", sessionServer(this.#guests, openSession, silenceMs, pages, lastCommit));
+    this.#server.on("upgrade", sessionServer(this.#guests, sessions, silenceMs, pages));
     // The server's own listener starts TLS. Ours runs first and decides whether that happens.
     const beginTls = this.#server.listeners("connection");
     this.#server.removeAllListeners("connection").on("connection", (socket: Socket) => {

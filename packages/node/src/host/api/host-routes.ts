@@ -24,12 +24,11 @@ const NO_SESSION = refusal(
 const NOT_FOR_PAGES = refusal(
   new RequestError("forbidden", "The port for web pages does not have this route. Ask the port for clients."),
 );
-const NOT_TRUSTED = refusal(
-  new RequestError(
-    "not-trusted",
-    "This node does not take part in its service yet. Send this request to another node, or try again later.",
-  ),
+const NO_CORE = new RequestError(
+  "not-trusted",
+  "This node does not take part in its service yet. Send this request to another node, or try again later.",
 );
+const NOT_TRUSTED = refusal(NO_CORE);
 
 interface Host extends Pick<ApiHandlers, "openSession"> {
   handleRequest(request: Omit<ClientRequest, "id">, gone?: AbortSignal): Promise<Answer>;
@@ -93,6 +92,10 @@ export function apiHandlers(
     },
     openSession: (caller, link) => hostOf()?.openSession(caller, link),
     lastCommit: () => stateOf()?.committed,
+    // A node without a core still answers a request for its state.
+    checkSession() {
+      if (hostOf() === undefined) throw NO_CORE;
+    },
   };
 }
 

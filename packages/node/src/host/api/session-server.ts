@@ -66,6 +66,14 @@ export interface OpenSession {
 /** @returns undefined if the node takes no sessions now. */
 export type SessionOpener = (caller: ClientConnection, link: SessionLink) => OpenSession | undefined;
 
+export interface SessionHandlers {
+  readonly openSession: SessionOpener;
+  /** Returns the id of the node's last committed transaction. */
+  readonly lastCommit?: () => string | undefined;
+  /** Throws a `RequestError` to refuse a session before it opens. The client then uses requests. */
+  readonly checkSession?: () => void;
+}
+
 /**
  * Makes the listener for requests to upgrade a connection.
  * @param silenceMs - When nothing has moved for so long, a client must show that it is there.
@@ -73,10 +81,9 @@ export type SessionOpener = (caller: ClientConnection, link: SessionLink) => Ope
  */
 export function sessionServer(
   guests: ApiGuests,
-  open: SessionOpener,
+  { openSession: open, lastCommit, checkSession }: SessionHandlers,
   silenceMs: number,
   pages: WebPages | undefined,
-  lastCommit?: () => string | undefined,
 ) {
   const server = new WebSocketServer(WEBSOCKET);
   server.on("headers", (lines) => {
@@ -87,6 +94,7 @@ export function sessionServer(
     socket.on("error", () => {}); // A broken connection also closes, and only that matters.
     try {
       checkUpgrade(incoming, pages);
+      checkSession?.();
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       const { status, body } = refusal(error);
