@@ -63,7 +63,9 @@ export async function filledService() {
   return { at, nodes, values };
 }
 
-/** Writes and reads until `end`, which fails if any answer was wrong or any confirmed write lost. */
+/**
+ * Writes and reads until `end`, which fails if any answer was wrong or any confirmed write lost.
+ */
 export function keepWriting(nodes: readonly RunningNode[], values: Map<string, string>) {
   const client = connect({ urls: nodes.map(({ apiUrl }) => apiUrl), serviceCertificate: nodes[0].serviceCertificate });
   onTestFinished(() => client.close());

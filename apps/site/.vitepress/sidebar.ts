@@ -15,7 +15,11 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
     group("Start", ["README.md", ...docs("start", "install", "tutorial")], false),
     group("Concepts", docs("concepts", "guarantees", "threat-model", "comparisons", "performance"), false),
     group("Build", docs("embedded", "applications", "audit-log", "audit-log-database", "append"), false),
-    group("Operate", docs("operations", "planned-changes", "troubleshooting", "disasters", "console", "upgrading", "attestation"), false),
+    group(
+      "Operate",
+      docs("operations", "planned-changes", "troubleshooting", "disasters", "console", "upgrading", "attestation"),
+      false,
+    ),
     group("Prove", docs("auditor", "witnesses"), false),
     group("Reference", [...docs("api", "folder", "files", "limits", "glossary"), "apps/site/reference/README.md"]),
     group("Examples", readmesIn("examples")),

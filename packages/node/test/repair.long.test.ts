@@ -28,7 +28,9 @@ const QUICK = { ...OPTIONS, scrubEveryMs: 200 };
 const repairsOf = ({ events }) => events.flatMap((event) => (event.type === "repaired" ? event.what : []));
 const json = async (dir: string, name: string) => JSON.parse(await readFile(join(dir, name), "utf8"));
 
-/** Takes the place of a stopped node, and answers with an entry that decrypts but has another value. */
+/**
+ * Takes the place of a stopped node, and answers with an entry that decrypts but has another value.
+ */
 async function lieAs(dir: string, seqno: number) {
   const secrets = new LedgerSecrets(await secretsIn(dir));
   const { value } = await entriesFrom(ledgerDirectory(join(dir, "ledger")), seqno).next();

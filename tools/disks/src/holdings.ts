@@ -92,7 +92,9 @@ export class Holdings {
   readonly #known: Entries;
   #snapshotSeqno = 0;
 
-  /** @param disks - Their files count together. @param directory - That of a node or of a backup. */
+  /**
+   * @param disks - Their files count together. @param directory - That of a node or of a backup.
+   */
   constructor(known: Entries, disks: readonly ReadonlyMap<string, StoredFile>[], directory: string) {
     this.#known = known;
     for (const [path, file] of disks.flatMap((files) => [...files])) {

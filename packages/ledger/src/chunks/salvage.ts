@@ -9,7 +9,9 @@ import { copyNamed } from "../names.js";
 import { SECTOR_BYTES, seqnoIn, unlessMalformed } from "./damage-signs.js";
 import type { LedgerFile } from "./ledger-source.js";
 
-/** A public value may be full of false frames. Together they get this many times the file's size. */
+/**
+ * A public value may be full of false frames. Together they get this many times the file's size.
+ */
 const OVERLAP_MAX = 4;
 /** These failures pass, and say nothing about the file. */
 const PASSING = ["ENOENT", "EMFILE", "ENFILE", "ENOMEM"];

@@ -123,8 +123,8 @@ export class FileLedger implements LedgerStorage {
   }
 
   /**
-   * @internal Takes in a committed chunk that a repair has written. It replaces a damaged one, fills
-   * a part of a hole, or ends just before the first entry.
+   * @internal Takes in a committed chunk that a repair has written. It replaces a damaged one,
+   * fills a part of a hole, or ends just before the first entry.
    */
   adopt({ name, first, last, size }: Omit<FinishedChunk, "file"> & { readonly size: number }): void {
     const end = size - (last - first + 1) * POSITION_BYTES;

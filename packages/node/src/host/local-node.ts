@@ -280,7 +280,8 @@ export class LocalNode implements RunningNode {
     const host: NodeHost = new NodeHost(this.#site, this.#ports, beginning, (error) => {
       if (this.#stop !== undefined) this.#fail(error);
       else if (this.#site.pages?.lost !== undefined) this.#keepDirectory(this.#rebuild(host)).catch(this.#fail);
-      else if (isRepairable(this.#site, host.keyring, error) && this.#isRareLoss()) this.#keepDirectory(this.#repair(host, error)).catch(this.#fail);
+      else if (isRepairable(this.#site, host.keyring, error) && this.#isRareLoss())
+        this.#keepDirectory(this.#repair(host, error)).catch(this.#fail);
       else this.#fail(error);
     });
     this.#host = host;

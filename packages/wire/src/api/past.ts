@@ -23,8 +23,8 @@ const Holding = openObject({
   /** True while one of its files is damaged, unreadable or missing. */
   damaged: optional(boolean),
   /**
-   * The entries that it lacks because of that, oldest first. The list is empty if only a snapshot is
-   * damaged. Releases before 0.6.0 repair nothing, and leave it out.
+   * The entries that it lacks because of that, oldest first. The list is empty if only a snapshot
+   * is damaged. Releases before 0.6.0 repair nothing, and leave it out.
    */
   missing: optional(list(openObject({ first: integer(1), last: integer(1) }), REPORTED_MAX)),
   /** Its latest repairs, oldest first. `what` names a file, and `atMs` counts from 1970. */

@@ -100,7 +100,8 @@ export class Restart<Snapshot extends StoredSnapshot> {
     const at = checkpoint.seqno;
     if (at > lastSeqno) return `it is at entry ${at}, but the ledger ends with entry ${lastSeqno}`;
     if (at < firstSeqno) return `it is at entry ${at}, but the ledger begins with entry ${firstSeqno}`;
-    // A cache must not hide that nothing could build it again. A host that repairs takes a snapshot.
+    // A cache must not hide that nothing could build it again. A host that repairs takes a
+    // snapshot.
     if (firstSeqno > 1 && snapshot === undefined && this.#stored.keepsGap !== true)
       return "the ledger lacks its first entries";
     const carried = decodeCarried(checkpoint.owner);

@@ -50,7 +50,9 @@ interface Place {
 export class DamageList {
   /** Call `save` after a change. */
   state: Stored;
-  /** Release 0.5.0 has found damage here, and has not said where. One pass of the scrub ends that. */
+  /**
+   * Release 0.5.0 has found damage here, and has not said where. One pass of the scrub ends that.
+   */
   isUnchecked = false;
   /** The chunk in which a start has cut off durable entries, until the primary has sent them. */
   cutChunk: string | undefined;
@@ -186,7 +188,9 @@ export function entriesText(ranges: readonly SeqnoRange[]): string {
   return `${texts.length === 1 && typeof texts[0] === "number" ? "entry" : "the entries"} ${texts.join(" and ")}`;
 }
 
-/** Sorts the ranges, and joins those that touch. Beyond `countMax`, it joins the oldest ones too. */
+/**
+ * Sorts the ranges, and joins those that touch. Beyond `countMax`, it joins the oldest ones too.
+ */
 function joined(ranges: readonly SeqnoRange[], countMax: number): SeqnoRange[] {
   const all: SeqnoRange[] = [];
   for (const { first, last } of ranges.toSorted((a, b) => a.first - b.first)) {

@@ -50,7 +50,10 @@ export const NodeFile = shape.object({
   recovering: shape.optional(shape.oneOf(true)),
   /** The service has removed this node for good. */
   retired: shape.optional(shape.oneOf(true)),
-  /** The nodes of the service, as this node last knew them. Releases before 0.6.0 kept the first list. */
+  /**
+   * The nodes of the service, as this node last knew them. Releases before 0.6.0 kept the first
+   * list.
+   */
   nodes: shape.anyList(
     shape.object({
       id: shape.nodeId,

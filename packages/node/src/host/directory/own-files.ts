@@ -34,7 +34,9 @@ export class OwnFiles {
   #firstSeqno: number | undefined;
   #error: NodeError | undefined;
 
-  /** @param hasPeers - Other nodes have the committed chunks too, so the loss of one stops nothing. */
+  /**
+   * @param hasPeers - Other nodes have the committed chunks too, so the loss of one stops nothing.
+   */
   constructor(dataDir: DataDir, ledger: OwnLedger, hasPeers = (): boolean => false) {
     this.#hasPeers = hasPeers;
     this.#dataDir = dataDir;

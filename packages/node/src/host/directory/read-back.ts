@@ -75,7 +75,8 @@ export interface Owner {
  * Begins at the checkpoint of the page file, or else at the newest snapshot whose receipt verifies.
  * Verifies every later entry as a backup does. A complete ledger has the same data as both.
  * @throws LostPageError, perhaps as the cause of another error. Then call this again.
- * @throws LackError with `repairs`. Otherwise NodeError `fault` if the files cannot be opened, do not verify, or do not fit together.
+ * @throws LackError with `repairs`. Otherwise NodeError `fault` if the files cannot be opened, do
+ * not verify, or do not fit together.
  */
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
   const { suite, pages, keyring, repairs, hasJoined = false } = owner;

@@ -57,7 +57,9 @@ export function sentEntries(dataDir: DataDir, keyring: () => ReadingKeys, files?
       return good.length > 0 ? good : salvaged(from, through, bytesMax);
     },
 
-    /** Releases before 0.6.0 fetch whole chunks. This checks every byte. @throws if one is wrong. */
+    /**
+     * Releases before 0.6.0 fetch whole chunks. This checks every byte. @throws if one is wrong.
+     */
     async checkedChunk(at: number): Promise<FinishedChunk | undefined> {
       const found = await files?.chunkWith(at);
       const chunk =

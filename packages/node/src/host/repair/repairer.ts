@@ -189,7 +189,9 @@ export class Repairer {
     return top;
   }
 
-  /** A node with a gap may not know the current nodes from its log. The primary has the most to do. */
+  /**
+   * A node with a gap may not know the current nodes from its log. The primary has the most to do.
+   */
   get #addresses(): readonly string[] {
     const { nodeId, primary, nodes, gap } = this.#host.state;
     const rank = ({ id, apiAddress }: (typeof nodes)[number]): number =>

@@ -53,7 +53,9 @@ export interface Keyring {
   /** This node's certificate, endorsed by the service, DER. */
   readonly certificate: Uint8Array;
   readonly ledgerSecrets: readonly KeptSecret[];
-  /** The nodes of the service, as this node last knew them. A node that is always alone has none. */
+  /**
+   * The nodes of the service, as this node last knew them. A node that is always alone has none.
+   */
   readonly nodes: readonly NetworkNode[];
   /** The view of the service when this node joined. */
   readonly view?: View;

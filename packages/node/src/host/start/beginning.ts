@@ -29,7 +29,9 @@ export interface Site {
   readonly pages: NodePages | undefined;
   /** Aborted when the node begins to stop. */
   readonly signal: AbortSignal;
-  /** Repairs what a start lacks, and reads the files again. It may wait for other nodes for days. */
+  /**
+   * Repairs what a start lacks, and reads the files again. It may wait for other nodes for days.
+   */
   readRepaired<T>(keyring: Keyring, lack: Lack, read: (continues: boolean) => Promise<T>): Promise<T>;
 }
 

@@ -100,7 +100,8 @@ export function otherNodes(site: Site, keyring: Keyring): OtherNodes | undefined
       if (voters.length === 0) return undefined;
       const awaited = [...new Set(voters)].filter((address) => !answers.has(address));
       if (awaited.length > 0) return awaited;
-      // A candidate stores its view before it asks for votes, so this node has voted in no later one.
+      // A candidate stores its view before it asks for votes, so this node has voted in no later
+      // one.
       const last = view(Math.max(...states.map((state) => state.view)));
       await dataDir.writeHardState({
         ...NOTHING_YET,
