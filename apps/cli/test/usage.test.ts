@@ -76,6 +76,7 @@ const COMMANDS = [
   "ledger verify",
   "ledger show",
   "ledger archive",
+  "ledger repair",
   "ledger recover-secrets",
   "verify",
   "proof get",

@@ -347,9 +347,11 @@ export class Attacks {
 
 async function flipLastBit(directory: string, { file, offset, bytes }: PlacedEntry): Promise<void> {
   const handle = await open(join(directory, file), "r+");
-  await handle
-    .write(Uint8Array.of((bytes.at(-1) ?? 0) ^ 1), 0, 1, offset + bytes.length - 1)
-    .finally(() => handle.close());
+  try {
+    await handle.write(Uint8Array.of((bytes.at(-1) ?? 0) ^ 1), 0, 1, offset + bytes.length - 1);
+  } finally {
+    await handle.close();
+  }
 }
 
 function frameOf(type: FrameType, sender: NodeId, parts: readonly Uint8Array[]): Uint8Array {
