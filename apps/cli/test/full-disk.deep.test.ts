@@ -17,7 +17,7 @@ const LOST = /^sealane: the output is incomplete, because stdout cannot be writt
 /** These take long, or need another node, a database or the like. They print help. */
 const ONLY_HELP = [
   ...["join", "recover", "restore", "trust", "remove", "transfer", "dev", "sim", "quote verify"],
-  ...["ledger archive", "attestation show", "found", "init", "boot", "member check"],
+  ...["ledger archive", "ledger repair", "attestation show", "found", "init", "boot", "member check"],
   ...["attach", "run", "status", "check", "acknowledge", "history"].map((name) => `audit ${name}`),
   ...["audit export", "audit erase", "audit expire", "audit hold", "audit detach", "follow"],
   ...["member add", "member replace", "member remove", "ballot show", "ballot sign", "ballot withdraw"],

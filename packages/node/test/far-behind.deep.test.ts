@@ -1,5 +1,5 @@
 /** A node that is far behind: it gets each entry once, or takes a snapshot and keeps its chunks. */
-import { cp, readdir, rename, stat, writeFile } from "node:fs/promises";
+import { cp, readdir, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { settled } from "@sealane/tidy/settled";
 import { expect, it } from "vitest";
@@ -25,11 +25,12 @@ it("a voter skips ahead to a snapshot, also through a crash, and gets its own ch
   const third = await joined(first, OPTIONS);
   await grow(first, 2);
   await until(() => [second, third].every((node) => holdingOf(node)?.first === 1));
+  const had = third.node.state().lastSeqno;
   await third.node.stop();
   const before = await copyOf(third.dir);
   const ledger = join(third.dir, "ledger");
   const [oldest] = await chunksIn(ledger);
-  const { ino } = await stat(join(ledger, oldest));
+  const bytes = await readFile(join(ledger, oldest));
 
   // The others archive what the third node lacks, and their archives are away for a while.
   await put(first, "missed");
@@ -53,17 +54,19 @@ it("a voter skips ahead to a snapshot, also through a crash, and gets its own ch
   for (const folder of archives) await rename(`${folder}.away`, folder);
   await until(() => holdingOf(late)?.firstOnDisk === 1);
   await late.node.stop();
-  expect((await stat(join(ledger, oldest))).ino).toBe(ino);
+  expect((await readFile(join(ledger, oldest))).equals(bytes)).toBe(true);
+  expect(late.events.filter(({ type }) => type === "repaired")).toEqual([]);
   expect((await readdir(ledger)).filter((name) => name.endsWith(".ignored"))).toEqual([]);
   expect(await verifyDirectory(third.dir)).toMatchObject({ ok: true, firstSeqno: 1 });
 
   // The same node, if its power had failed after it had set one chunk aside. The primary
   // knows that this node was further, so the others start anew too.
   await Promise.all(nodes.map(({ node }) => node.stop()));
+  // Release 0.5.0 made this file first.
   await writeFile(join(before, "ledger", `aside_${to}.ignored`), "");
   await rename(join(before, "ledger", oldest), join(before, "ledger", `${oldest}.aside.ignored`));
   const crashed = await resume(before, OPTIONS);
-  expect(crashed.node.state().lastSeqno).toBeGreaterThanOrEqual(to);
+  expect(crashed.node.state().lastSeqno).toBeGreaterThanOrEqual(had);
   await resumeAll([first.dir, second.dir], QUICK);
   await until(() => holdingOf(crashed)?.firstOnDisk === 1);
   await crashed.node.stop();

@@ -106,8 +106,10 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
       await service.catchUp(node);
       await service.world.stop(node, "killed");
       await service.world.damageEnd?.(node);
+      const untilRepaired = await service.world.damageChunk?.(node);
       await service.start([node]);
       await service.catchUp(node);
+      await untilRepaired?.();
     },
   },
   "lost cache": {

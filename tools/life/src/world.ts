@@ -111,6 +111,11 @@ export interface World {
   loseCache(node: NodeNumber): Promise<void>;
   /** Flips a bit at the end of a stopped node's open chunk. Only real processes have files. */
   damageEnd?(node: NodeNumber): Promise<void>;
+  /**
+   * Zeroes a block in a finished chunk of a stopped node, if another node has that chunk.
+   * @returns a function that waits until the chunk is as before.
+   */
+  damageChunk?(node: NodeNumber): Promise<() => Promise<void>>;
   /** The node gets other ports at its next start. Only real processes have addresses. */
   move?(node: NodeNumber): void;
 

@@ -3,7 +3,7 @@
  * the manual shows.
  */
 import { randomInt } from "node:crypto";
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -19,6 +19,7 @@ import { errorMessage, fieldsOf } from "@sealane/wire";
 import { accountsApp, ROLE } from "../app.js";
 import * as library from "../library.js";
 import { headersOf, type NodeNumber, Refusal, type Shell, TODAY, type User, type World } from "../world.js";
+import { damageChunk, damageEnd } from "./damage.js";
 import { type Installation, install } from "./installation.js";
 import { API_PORT, Machine, NODE_PORT } from "./machine.js";
 import { idOf, type Member, majorityOf, newMember } from "./members.js";
@@ -206,13 +207,13 @@ export class ProcessWorld implements World {
     await rm(join(this.#machine(node).process.dir, "pages.cache"), { force: true });
   }
 
-  async damageEnd(node: NodeNumber): Promise<void> {
-    const folder = join(this.#machine(node).process.dir, "ledger");
-    for (const name of (await readdir(folder)).filter((each) => /^ledger_\d+$/.test(each))) {
-      const bytes = await readFile(join(folder, name));
-      bytes.writeUInt8(bytes.readUInt8(bytes.length - 1) ^ 1, bytes.length - 1);
-      await writeFile(join(folder, name), bytes);
-    }
+  damageEnd(node: NodeNumber): Promise<void> {
+    return damageEnd(this.#machine(node));
+  }
+
+  damageChunk(node: NodeNumber): Promise<() => Promise<void>> {
+    const others = [...this.#machines.values()].filter(({ isUp }) => isUp);
+    return damageChunk(this.#machine(node), others);
   }
 
   async lendBackup(node: NodeNumber, isLent: boolean): Promise<void> {

@@ -23,12 +23,11 @@ import { constants } from "node:fs/promises";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { performance } from "node:perf_hooks";
-import { clearInterval, setInterval } from "node:timers";
 import { setTimeout as delay } from "node:timers/promises";
 import { type LocalDisk, nodeDisk, unlessMissing } from "@sealane/ledger/files";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { errorCode } from "@sealane/wire";
-import { timeOfDayMs } from "../shared/clock.js";
+import { every, systemClock, timeOfDayMs } from "../shared/clock.js";
 import { Deferred } from "../shared/deferred.js";
 import { NodeError } from "../shared/errors.js";
 import { Problems } from "../shared/problems.js";
@@ -83,7 +82,7 @@ export class Occupancy {
   readonly #name: string;
   readonly #lock: MachineLock;
   readonly #freshMs: number;
-  readonly #timer: NodeJS.Timeout;
+  readonly #stopBeating: () => void;
   #seen = now();
   #looking: Promise<void> | undefined;
   #error: NodeError | undefined;
@@ -95,7 +94,7 @@ export class Occupancy {
     this.#freshMs = times.freshMs;
     // If the file system fails, the next beat tries again. A write that checks the file fails.
     const what = `show other machines that it runs in ${file.directory}`;
-    this.#timer = setInterval(() => void problems.watch(what, this.#beat()), times.beatMs).unref();
+    this.#stopBeating = every(systemClock, times.beatMs, () => void problems.watch(what, this.#beat()));
   }
 
   /**
@@ -148,7 +147,7 @@ export class Occupancy {
 
   /** Leaves the directory to the next node. Does nothing if another node has it already. */
   async end(): Promise<void> {
-    clearInterval(this.#timer);
+    this.#stopBeating();
     await this.#looking?.catch(() => {});
     const { disk, path } = this.#file;
     try {
@@ -169,7 +168,7 @@ export class Occupancy {
     const seen = now();
     const found = await look(this.#file, this.#name);
     if (found?.name !== this.#name) {
-      clearInterval(this.#timer);
+      this.#stopBeating();
       this.#error = taken(this.#file.directory, found?.name);
       this.#lost.resolve(this.#error);
       throw this.#error;
@@ -230,7 +229,8 @@ async function look({ disk, path }: OccupantFile, own?: string): Promise<Seen | 
   const handle = await disk.openHandle(path, own === undefined ? READ : TOUCH).catch(unlessMissing);
   if (handle === undefined) return undefined;
   try {
-    const { mtimeMs: touchedMs } = await handle.stat();
+    // Only a newcomer needs the time.
+    const touchedMs = own === undefined ? (await handle.stat()).mtimeMs : 0;
     const { buffer, bytesRead } = await handle.read(Buffer.alloc(NAME_BYTES_MAX), 0, NAME_BYTES_MAX, 0);
     const name = buffer.toString("utf8", 0, bytesRead);
     if (name === own) await handle.utimes(timeOfDayMs() / 1_000, timeOfDayMs() / 1_000);

@@ -19,6 +19,8 @@ export interface Clock {
   soon(run: () => void): void;
 }
 
+const EARLY_MS = 5;
+
 export const systemClock: Clock = {
   nowMs,
   fineMs: () => performance.now(),
@@ -31,10 +33,15 @@ export const systemClock: Clock = {
   soon: (run) => void setImmediate(run),
 };
 
-/** Calls `run` again and again, and keeps no process alive. @returns a function that ends this. */
+/**
+ * Calls `run` again and again, and keeps no process alive. All such work with the same interval is
+ * due at the same times, so an idle process wakes once for it.
+ * @returns a function that ends this.
+ */
 export function every(clock: Clock, intervalMs: number, run: () => void): () => void {
   const fire = (): void => {
-    cancel = clock.after(intervalMs, fire);
+    // A timer may fire a little before its time.
+    cancel = clock.after(intervalMs + EARLY_MS - ((clock.nowMs() + EARLY_MS) % intervalMs), fire);
     run();
   };
   let cancel = clock.after(intervalMs, fire);
