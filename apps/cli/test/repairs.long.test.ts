@@ -1,5 +1,5 @@
 /** Real processes that are all damaged at once, and the command for a node that is alone. */
-import { cp, readFile, rm } from "node:fs/promises";
+import { cp, readdir, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { open } from "@sealane/embedded";
 import { expect, test, vi } from "vitest";
 import { contentsOf, digestsOf } from "./directories/contents.js";
@@ -82,7 +82,7 @@ test("one command repairs a folder from its backup, and says what no backup has"
   await harm(path, "block", 0.75);
   expect(await repair("folder", "--from", at("backup"))).toMatchObject({
     code: 1,
-    err: expect.stringMatching(/no good copy of entry \d+ was found\. Try an older backup\. If there is none/),
+    err: expect.stringMatching(/no good copy of entry \d+ was found\. Try another backup .* If there is none/),
   });
   await ledger.close();
 });
@@ -115,4 +115,95 @@ test("a folder that was not closed takes no shorter end from its backup", LONG, 
   await harm(await pathOf(at("folder"), "open chunk"), "deleted");
   expect(await command(["ledger", "repair", at("folder"), "--from", at("backup")])).toMatchObject({ code: 1 });
   expect(await command(["start", "--data-dir", at("folder"), "--archive", at("backup")])).toMatchObject({ code: 1 });
+});
+
+async function flip(path: string, at: number): Promise<void> {
+  const bytes = await readFile(path);
+  await writeFile(path, bytes.with(at, (bytes.at(at) ?? 0) ^ 1));
+}
+
+test("a backup that is ahead of a lone ledger repairs its end, or stops its start", LONG, async () => {
+  const at = await newDirectory();
+  const fill = async (name: string, ...keys: string[]) => {
+    const ledger = await open(at(name));
+    for (const key of keys) await ledger.put(key, key);
+    await ledger.close();
+  };
+  await fill("folder", "first");
+  for (const name of ["old", "fork"]) await cp(at("folder"), at(name), { recursive: true });
+  await fill("folder", "second", "third");
+  await fill("fork", "other");
+  await ok("backup", at("backup"), "--data-dir", at("folder"));
+  const repair = (name: string) => command(["ledger", "repair", at(name), "--from", at("backup")]);
+  // A process that is killed leaves a record from before its last writes.
+  const killed = async (name: string): Promise<string> => {
+    await cp(at("folder"), at(name), { recursive: true });
+    for (const file of (await readdir(at("old"))).filter((each) => each.startsWith("state.")))
+      await cp(at(`old/${file}`), at(`${name}/${file}`));
+    return pathOf(at(name), "open chunk");
+  };
+
+  const [cut, flipped] = [await killed("cut"), await killed("flipped")];
+  await truncate(cut, (await stat(cut)).size - 2_500);
+  const refusal = { code: 1, err: expect.stringMatching(/he backup has entry \d+, but the ledger ends/) };
+  for (const name of ["cut", "old"]) {
+    expect(await repair(name)).toMatchObject(refusal);
+    const flags = ["--data-dir", at(name), ...LISTEN, "--public", "--archive", at("backup")];
+    expect(await command(["start", ...flags])).toMatchObject(refusal);
+  }
+  await flip(flipped, -500);
+  const node = await run(at("flipped"), "start", ...LISTEN, "--public", "--archive", at("backup"));
+  expect((await node.client.get("third")).value).toBe("third");
+
+  const own = digestsOf(await contentsOf(at("fork/ledger")));
+  expect(await repair("fork")).toMatchObject({ code: 0 });
+  expect(digestsOf(await contentsOf(at("fork/ledger")))).toEqual(own);
+});
+
+test("the command that repairs passes nothing that a later command refuses", LONG, async () => {
+  const at = await backedUpFolder();
+  const repair = (...flags: string[]) => command(["ledger", "repair", at("copy"), ...flags]);
+  const fresh = async (): Promise<void> => {
+    await rm(at("copy"), { recursive: true, force: true });
+    await cp(at("folder"), at("copy"), { recursive: true });
+  };
+  await fresh();
+  expect(await repair("--from", at("mistyped"))).toMatchObject({ code: 2 });
+  await flip(await pathOf(at("copy"), "open chunk"), -500);
+  expect(await repair()).toMatchObject({ code: 1 });
+  expect(await repair("--from", at("backup"))).toMatchObject({ code: 0 });
+
+  await flip(at("copy/member0.encryption.private.pem"), 100);
+  const badKey = { code: 1, err: expect.stringMatching(/member0\.encryption\.private\.pem is damaged/) };
+  expect(await repair()).toMatchObject(badKey);
+  expect(await command(["backup", at("backup"), "--data-dir", at("copy")])).toMatchObject(badKey);
+
+  await (await open(at("stranger"))).close();
+  await fresh();
+  const foreign = await readFile(at("stranger/ledger/ledger_1"));
+  await writeFile(await pathOf(at("copy"), "committed chunk"), foreign);
+  expect((await repair("--from", at("backup"))).out[0]).toMatch(/another ledger .* is now ledger_\S+\.ignored/);
+  const [kept] = (await readdir(at("copy/ledger"))).filter((name) => name.endsWith(".ignored"));
+  expect((await readFile(at(`copy/ledger/${kept}`))).equals(foreign)).toBe(true);
+});
+
+test("the command that repairs fills an archive again, unless its folder is gone", LONG, async () => {
+  const at = await newDirectory();
+  const node = await run(at("node"), "start", ...LISTEN, "--snapshot-every", "10");
+  for (let count = 0; count < 40; count++) await node.client.put("key", count);
+  await node.stop();
+  await ok("backup", at("backup"), "--data-dir", at("node"));
+  await ok("ledger", "archive", at("node"), at("archive"));
+  const whole = digestsOf(await contentsOf(at("archive")));
+  const names = await readdir(at("archive"));
+  const repair = (...flags: string[]) => command(["ledger", "repair", at("node"), ...flags]);
+  for (const gone of [...names.map((name) => [name]), names]) {
+    for (const name of gone) await rm(at(`archive/${name}`));
+    expect(await repair(), gone.join()).toMatchObject({ code: 1 });
+    expect(await repair("--from", at("backup")), gone.join()).toMatchObject({ code: 0 });
+    expect(digestsOf(await contentsOf(at("archive")))).toEqual(whole);
+  }
+  await rm(at("archive"), { recursive: true });
+  expect(await repair("--from", at("backup"))).toMatchObject({ code: 1 });
+  await expect(stat(at("archive"))).rejects.toThrow("ENOENT");
 });

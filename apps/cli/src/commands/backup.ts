@@ -60,10 +60,12 @@ export function addBackup(program: Command, io: Io): void {
         for (const [sentence, repeats] of said) repeats.warn(sentenceOf(new CliError(sentence)));
       };
       let problem: string | undefined;
+      const keyProblem = await (await import("../ledger/folder-key.js")).folderKeyProblem(dataDir);
       const runOnce = async (): Promise<void> => {
         const done = await backUpNode(options);
         await report(io, done, flags);
-        const { startsAt, warnings = [], problems } = done;
+        const { startsAt, warnings = [] } = done;
+        const problems = keyProblem === undefined ? done.problems : [...done.problems, keyProblem];
         const lack = startsAt === undefined ? [] : [lackOf(startsAt)];
         // A single run ends with its last problem.
         warn([...lack, ...warnings, ...(every === undefined ? problems.slice(0, -1) : problems)]);
@@ -71,7 +73,7 @@ export function addBackup(program: Command, io: Io): void {
       };
       // Only the first run ends the command if it fails. The last one decides its exit code.
       await runOnce();
-      if (isEmbedded) io.warnLine(`sealane: ${keyAdvice(dataDir)}`);
+      if (isEmbedded && keyProblem === undefined) io.warnLine(`sealane: ${keyAdvice(dataDir)}`);
       if (every !== undefined) await repeatEvery(io, every, runOnce);
       if (problem !== undefined) throw new CliError(problem);
     });

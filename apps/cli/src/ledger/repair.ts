@@ -1,11 +1,15 @@
 /** Checks the files of a node or a folder, and repairs them. */
+import { existsSync } from "node:fs";
 import { NodeError, type NodeEvent } from "@sealane/node";
 import { DataDir, entriesText, type RepairedFiles, repairFiles } from "@sealane/node/internal";
+import { checkLedger } from "@sealane/operate";
 import { lossIn } from "@sealane/operate/internal";
 import { openStore } from "@sealane/operate/store";
 import { safeText } from "@sealane/wire";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
+import { folderKeyProblem } from "./folder-key.js";
+import { failuresOf } from "./verify.js";
 
 /** @throws {CliError} unless every file is whole afterwards. */
 export async function repair(io: Io, directory: string, { from = [] }: { readonly from?: readonly string[] }) {
@@ -17,10 +21,11 @@ export async function repair(io: Io, directory: string, { from = [] }: { readonl
     if (event.type === "repaired") void io.printLine(safeText(`repaired ${event.what} from ${event.from}`));
     if (event.type === "problem" && event.why) io.warnLine(safeText(`sealane: cannot ${event.what}: ${event.why}`));
   };
-  const done = await repairFiles(directory, await Promise.all(from.map(openStore)), observe).catch((cause: unknown) => {
+  const done = await repairFiles(directory, await Promise.all(from.map(storeAt)), observe).catch((cause: unknown) => {
     throw cause instanceof NodeError ? new CliError(cause.message, { cause }) : cause;
   });
   for (const why of done.silent) io.warnLine(`sealane: ${safeText(why)}`);
+  if (done.lostEnd !== undefined) throw new CliError(done.lostEnd.replace(/^The/, "the"));
   if (done.missing.length > 0) throw new CliError(lostText(done, from.length > 0));
   const loss = await lossIn(new DataDir(directory));
   if (loss !== undefined) throw new CliError(`${loss.what}. ${done.hasPeers ? FROM_PRIMARY : ENDS_EARLY}`);
@@ -28,24 +33,41 @@ export async function repair(io: Io, directory: string, { from = [] }: { readonl
     const next = done.isRunning ? "The node takes a new snapshot now" : "The next start takes a new snapshot";
     throw new CliError(`no good copy of ${done.badSnapshots.join(" and ")} was found. No entry is lost. ${next}`);
   }
+  // The repair knows only the entries up to the last good signature that it has found.
+  const failure = failuresOf(await checkLedger({ ledger: directory, verifyQuote: io.attestation?.verifyQuote })).at(-1);
+  if (failure !== undefined)
+    throw new CliError(`${failure}. ${done.hasPeers ? FROM_OTHERS : tryAdvice(from.length > 0)}`);
+  const keyProblem = await folderKeyProblem(directory);
+  if (keyProblem !== undefined) throw new CliError(keyProblem);
   const state = count === 0 ? "nothing is damaged" : "nothing else is damaged";
   await io.printLine(`checked the files up to entry ${done.last}: ${state}`);
 }
 
+/** A mistyped path must not pass as long as nothing is damaged. */
+async function storeAt(place: string): ReturnType<typeof openStore> {
+  if (!place.includes("://") && !existsSync(place)) throw usageError(`--from: ${place} does not exist`);
+  return openStore(place);
+}
+
+function tryAdvice(hasBackup: boolean): string {
+  return hasBackup ? "Try another backup of this service that reaches so far" : "Name a backup with --from";
+}
+
+const FROM_OTHERS = "The node repairs that from the other nodes when it runs";
 const FROM_PRIMARY = "The node gets its last entries from the primary when it runs";
 const ENDS_EARLY = "No copy of its last entries was found. The next start says how to continue";
 
 function lostText({ missing, hasPeers, snapshot }: RepairedFiles, hasBackup: boolean): string {
   const last = missing.at(-1)?.last ?? 0;
-  const sources = hasBackup ? "Try an older backup" : "Name a backup with --from";
+  const sources = tryAdvice(hasBackup);
   const ways = [
     `no good copy of ${entriesText(missing)} was found`,
     hasPeers ? `${sources}, or start the other nodes` : sources,
     snapshot !== undefined && snapshot.seqno >= last
       ? `If there is none, all current values stay, because ${snapshot.name} has them. To continue without the history ` +
         `before that, move all other snapshots, and the chunks up to entry ${snapshot.seqno}, out of the directory`
-      : `If there is none and the node still starts, it saves its values in a new snapshot. Otherwise restore this ` +
-        `directory with \`sealane restore\` and a --to before entry ${missing[0]?.first}`,
+      : `If there is none and the node still starts, it saves its values in a new snapshot. Otherwise its ` +
+        "refusal says how to restore the entries before these",
   ];
   return ways.join(". ");
 }

@@ -2,7 +2,7 @@
 import { serviceIdOf as idOfService } from "@sealane/console/wording";
 import type { LedgerRefused, LedgerVerified, StatementFindings } from "@sealane/ledger";
 import { PREFIX } from "@sealane/ledger/names/internal";
-import { checkLedger, type QuoteFindings } from "@sealane/operate";
+import { type CheckedLedger, checkLedger, type QuoteFindings } from "@sealane/operate";
 import { formatTxId, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { readServicePem } from "../inputs.js";
@@ -46,20 +46,7 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     return { file, result: finding.type, txId: finding.txId === undefined ? null : formatTxId(finding.txId), message };
   });
   const failures = findings.filter((finding) => finding.result !== "contained").map(({ message }) => message);
-  if (missing !== undefined) {
-    const entries = `the entries ${missing.from} to ${result.firstSeqno - 1}`;
-    const [what, advice] =
-      missing.folders.length === 0
-        ? [`the node has lost ${entries}, which no archive and no other node has`, LOST_ADVICE]
-        : [`${entries} are in none of the node's archives (${missing.folders.join(", ")})`, ARCHIVE_ADVICE];
-    failures.push(`${what}, so nothing before entry ${result.firstSeqno} was checked. ${advice}`);
-  }
-  if (lostEnd !== undefined) {
-    const signed =
-      result.lastSigned === undefined ? "" : ` The rest is valid, and signed up to ${formatTxId(result.lastSigned)}.`;
-    const what = `the node or backup has noted that it had entry ${lostEnd.last}, but its ledger ends with entry ${lostEnd.first - 1}`;
-    failures.push(`${what}.${signed} Put the newer files back, or replace it`);
-  }
+  failures.push(...failuresOf(checked));
   if (json === true) {
     const about = { ok: failures.length === 0, ...(findings.length > 0 && { contains: findings }), missing, lostEnd };
     const more = { ...(quotes && { quotes }), ...(hasAny(statements) && { statements }) };
@@ -76,6 +63,27 @@ export async function verify(io: Io, directory: string, flags: VerifyOptions): P
     ...findings.map(({ message }) => message),
   ];
   for (const line of lines) await io.printLine(line);
+}
+
+/** Says what is wrong with a ledger or missing in it, apart from the findings about receipts. */
+export function failuresOf(checked: CheckedLedger): string[] {
+  if (!("findings" in checked)) return [refusal(checked)];
+  const { missing, lostEnd, firstSeqno, lastSigned } = checked;
+  const failures: string[] = [];
+  if (missing !== undefined) {
+    const entries = `the entries ${missing.from} to ${firstSeqno - 1}`;
+    const [what, advice] =
+      missing.folders.length === 0
+        ? [`the node has lost ${entries}, which no archive and no other node has`, LOST_ADVICE]
+        : [`${entries} are in none of the node's archives (${missing.folders.join(", ")})`, ARCHIVE_ADVICE];
+    failures.push(`${what}, so nothing before entry ${firstSeqno} was checked. ${advice}`);
+  }
+  if (lostEnd !== undefined) {
+    const signed = lastSigned === undefined ? "" : ` The rest is valid, and signed up to ${formatTxId(lastSigned)}.`;
+    const what = `the node or backup has noted that it had entry ${lostEnd.last}, but its ledger ends with entry ${lostEnd.first - 1}`;
+    failures.push(`${what}.${signed} Put the newer files back, or replace it`);
+  }
+  return failures;
 }
 
 function resultJson(result: LedgerVerified): object {

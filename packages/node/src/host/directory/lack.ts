@@ -16,6 +16,8 @@ export interface Lack {
   readonly cuts?: boolean;
   /** The node has lost both copies of its record. */
   readonly isOfRecord?: boolean;
+  /** Nothing was read yet. The start only wants to know that no backup is ahead of the ledger. */
+  readonly isDoubt?: boolean;
 }
 
 export class LackError extends Error {

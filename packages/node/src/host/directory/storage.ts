@@ -32,7 +32,7 @@ export interface StorageHandlers {
  * does so whenever the set of nodes changes. A recent commit seqno saves a restarted node some
  * waiting, and tells a backup up to where to copy.
  */
-const COMMIT_HINT_MS = 1_000;
+export const COMMIT_HINT_MS = 1_000;
 
 /** An idle node looks at its files this often, in ms. Its reads need none of them. */
 const LOOK_MS = 1_000;

@@ -13,6 +13,7 @@ import {
   type RebuildParts,
   rebuildChunk,
   type SeqnoRange,
+  salvage,
   type WantedChunk,
 } from "@sealane/ledger/internal";
 import { committedChunkName, ignoredName, openChunkName } from "@sealane/ledger/names/internal";
@@ -34,6 +35,8 @@ export interface Top {
   readonly stoppedAt?: number | undefined;
   /** May refuse the last chunk by the offset at which this entry ends, and the size of its file. */
   readonly fits?: (end: number, fileBytes: number) => boolean;
+  /** Given if only a backup has this signature. The node's own last one is the entry with it. */
+  readonly ownSeqno?: number;
 }
 
 /** Where a chunk is, or belongs. */
@@ -56,6 +59,8 @@ export interface CheckedChunk extends SeqnoRange {
   readonly isPart: boolean;
   /** Given if the file is wrong, and no entry is missing. */
   readonly write: ((draft: string) => Promise<void>) | undefined;
+  /** The file belongs to another ledger, and `write` keeps it under this name. */
+  readonly foreign?: string | undefined;
 }
 
 export class ChunkCheck {
@@ -74,10 +79,11 @@ export class ChunkCheck {
 
   /**
    * Finds the chunk with this entry, or the hole between two files that has it.
-   * @param front - The first entry of a hole before the first file. Default: there is none.
+   * @param front - The first entry of a hole before the first file. Without it, that is no hole.
+   * @param archive - A hole belongs into this folder.
    */
-  async locate(at: number, top: Top, front?: number): Promise<ChunkPlace | undefined> {
-    const chunks = await this.own.list(front === undefined ? at : Number.POSITIVE_INFINITY);
+  async locate(at: number, top: Top, front?: number, archive?: string): Promise<ChunkPlace | undefined> {
+    const chunks = await this.own.list(front === undefined || archive !== undefined ? at : Number.POSITIVE_INFINITY);
     const index = chunks.findLastIndex(({ first }) => first <= at);
     const [file, next] = [chunks[index], chunks[index + 1]];
     const end = Math.min(top.seqno, (next?.first ?? Number.POSITIVE_INFINITY) - 1);
@@ -85,7 +91,7 @@ export class ChunkCheck {
       return { first: file.first, last: Math.min(top.seqno, file.last ?? end), folder: file.folder, file, chunks };
     const first = file?.last === undefined ? front : file.last + 1;
     if (first === undefined || first > at) return undefined;
-    return { first, last: end, folder: file?.folder ?? this.#dataDir.ledgerPath, file: undefined, chunks };
+    return { first, last: end, folder: archive ?? file?.folder ?? this.#dataDir.ledgerPath, file: undefined, chunks };
   }
 
   /** @throws if a file has just been renamed, or if a failure of the disk may pass. */
@@ -95,7 +101,7 @@ export class ChunkCheck {
     parts: Pick<RebuildParts, "others" | "pause" | "onWrong">,
   ): Promise<CheckedChunk> {
     const { last, folder, file, chunks } = place;
-    const { disk, ledgerPath, environment } = this.#dataDir;
+    const { disk, environment } = this.#dataDir;
     const content = file === undefined ? NOTHING : await this.own.read(folder, file.name);
     const bytesOf = async (chunk: OwnChunk): Promise<Uint8Array> =>
       (chunk === file ? content : await this.own.read(chunk.folder, chunk.name)).bytes;
@@ -131,17 +137,23 @@ export class ChunkCheck {
     const size = sizeOf(right);
     const difference = differenceOf(right, had);
     if (difference === undefined && (isPart || size === had.bytes.length)) return { ...result, size };
+    const isForeign = entries.every(({ buffer }) => buffer !== had.bytes.buffer) && this.#hasNoOwnEntry(had.bytes);
+    const foreign = isForeign ? ignoredName(name, environment.clock.timeOfDayMs()) : undefined;
     const write = async (draft: string): Promise<void> => {
       await this.#dataDir.checkLately();
+      if (foreign !== undefined) await writeWhole(disk, folder, foreign, draft, [had.bytes]);
       if (isPart && old !== undefined && difference !== undefined) return writeInPlace(disk, path, right, difference);
       // `ledger archive` may have moved the file meanwhile.
       if (old !== undefined) await disk.status(path);
-      // In an archive, a file without one good entry may be that of another ledger.
-      if (old !== undefined && folder !== ledgerPath && entries.every(({ buffer }) => buffer !== had.bytes.buffer))
-        await disk.rename(path, ignoredName(path, environment.clock.timeOfDayMs()));
       await writeWhole(disk, folder, name, draft, right);
     };
-    return { ...result, size, write };
+    return { ...result, size, write, foreign };
+  }
+
+  /** Whether the file has entries, but none of this ledger. One damaged entry looks the same. */
+  #hasNoOwnEntry(bytes: Uint8Array): boolean {
+    const found = [...salvage(bytes)];
+    return found.length > 1 && found.every(([at, copies]) => !copies.some((each) => this.#isOwn(each, at)));
   }
 
   /** Finds the first signature after this entry in files, because a node could forge one. */

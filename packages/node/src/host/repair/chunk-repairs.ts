@@ -62,15 +62,16 @@ export class ChunkRepairs {
    * Checks every chunk with one of these entries, the newest first, and repairs it. Entries before
    * the first chunk, or in a hole of an archive, are not damaged. The node only does not hold them.
    * @param front - With it, the entries from this one on belong into the ledger.
+   * @param archive - With it, they belong into this folder instead.
    */
-  async repair(ranges: readonly SeqnoRange[], top: Top, front?: number): Promise<void> {
+  async repair(ranges: readonly SeqnoRange[], top: Top, front?: number, archive?: string): Promise<void> {
     const { damage, ledgerPath } = this.#parts.dataDir;
     let at = top.seqno;
     for (const { first, last } of ranges.toReversed()) {
       for (at = Math.min(at, last); at >= first; ) {
-        const place = await this.chunks.locate(at, top, front);
+        const place = await this.chunks.locate(at, top, front, archive);
         if (place === undefined) return damage.handleChecked({ first: 1, last: at });
-        const isHeld = place.file !== undefined || place.folder === ledgerPath;
+        const isHeld = place.file !== undefined || place.folder === (archive ?? ledgerPath);
         const checked = isHeld ? await this.#repair(place, top) : { ...place, missing: [] };
         damage.handleChecked(checked, checked.missing);
         at = checked.first - 1;
@@ -91,7 +92,7 @@ export class ChunkRepairs {
   }
 
   /** Writes the chunk if its file is wrong. @param isRepair - The node should have had it. */
-  async write({ write, name, from }: CheckedChunk, isRepair = true): Promise<void> {
+  async write({ write, name, from, foreign }: CheckedChunk, isRepair = true): Promise<void> {
     const { dataDir, problems, signal, owner } = this.#parts;
     signal.throwIfAborted();
     if (write === undefined) return;
@@ -100,7 +101,8 @@ export class ChunkRepairs {
     for (const source of sources) if (!this.#wrong.has(source)) problems.worked(`trust ${source}`);
     if (!isRepair) return;
     this.count += 1;
-    dataDir.damage.noteRepair(name, sources.join(" and ") || "its own entries");
+    const kept = foreign === undefined ? "" : ` (the file of another ledger that had this name is now ${foreign})`;
+    dataDir.damage.noteRepair(name, (sources.join(" and ") || "its own entries") + kept);
   }
 
   async #repair(place: ChunkPlace, top: Top): Promise<CheckedChunk> {

@@ -10,14 +10,16 @@ import type { SeqnoRange } from "@sealane/ledger/internal";
 import { errorMessage } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { DataDir } from "../directory/data-dir.js";
+import { COMMIT_HINT_MS } from "../directory/storage.js";
 import { keylessError, survey } from "../directory/survey.js";
 import type { ArchiveStore } from "../past/archive.js";
 import { PastClient } from "../past/past-client.js";
+import { pause } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
 import { type Keyring, opensWith, tlsIdentity } from "../shared/keyring.js";
 import { Problems } from "../shared/problems.js";
 import { ChunkRepairs } from "./chunk-repairs.js";
-import { lastSignature, notedSignature } from "./last-signature.js";
+import { lastSignature, lostEndText, notedSignature } from "./last-signature.js";
 import { nodeCopies } from "./node-copies.js";
 import { checkSnapshots, copySnapshot } from "./snapshot-check.js";
 
@@ -28,6 +30,8 @@ export interface RepairedFiles {
   readonly last: number;
   /** The entries of which no source has a good copy. */
   readonly missing: readonly SeqnoRange[];
+  /** Given if a backup is ahead of the ledger. It says so in whole sentences. */
+  readonly lostEnd: string | undefined;
   /** The damaged snapshots that no archive has. The node replaces them when it runs. */
   readonly badSnapshots: readonly string[];
   /** The newest snapshot that verifies. */
@@ -88,9 +92,11 @@ async function repairAll(
   repairs: ChunkRepairs,
   archives: readonly (string | ArchiveStore)[],
   isRunning: boolean,
-): Promise<Pick<RepairedFiles, "last" | "missing" | "badSnapshots" | "snapshot">> {
+): Promise<Pick<RepairedFiles, "last" | "missing" | "lostEnd" | "badSnapshots" | "snapshot">> {
   const { damage, ledgerPath, disk, environment } = dataDir;
   await damage.sync();
+  // Only the record shows how far a node that runs has committed.
+  if (isRunning) await pause(environment.clock, 1.2 * COMMIT_HINT_MS);
   const record = await dataDir.requireHardState();
   if (!isRunning) await dataDir.repair(record);
   const parts = {
@@ -104,11 +110,23 @@ async function repairAll(
     ? ((await notedSignature(parts, record, committed)) ?? committed)
     : await lastSignature(parts, record);
   await repairs.repair([{ first: 1, last: top.seqno }], top);
-  // The only node of a service has lost what it once had, unless that was archived.
+  // The node has also lost what it once had, and what is neither in its ledger nor in an archive.
+  const note = await readArchiveNote(ledgerPath, disk);
+  const had = record.first ?? Number.POSITIVE_INFINITY;
+  const front = Math.max(had, note.last + 1);
   const [oldest] = await repairs.chunks.own.list(Number.POSITIVE_INFINITY);
-  const front = Math.max(record.first ?? Number.POSITIVE_INFINITY, (await readArchiveNote(ledgerPath, disk)).last + 1);
   const last = Math.min(top.seqno, (oldest?.first ?? Number.POSITIVE_INFINITY) - 1);
-  if (record.hasPeers === false && front <= last) await repairs.repair([{ first: front, last }], top, front);
+  if (front <= last) await repairs.repair([{ first: front, last }], top, front);
+  // A folder that is gone may be a disk that is not mounted.
+  const archive = note.folders.at(-1);
+  const areThere = (await Promise.all(note.folders.map((each) => disk.list(each).catch(() => {})))).every(Boolean);
+  if (archive !== undefined && areThere) {
+    const files = await repairs.chunks.own.list(1);
+    const holes = files
+      .map(({ first }, index) => ({ first: (files[index - 1]?.last ?? had - 1) + 1, last: first - 1 }))
+      .filter(({ first, last }) => first <= last && last <= note.last);
+    await repairs.repair(holes, top, had, archive);
+  }
 
   const check = () => checkSnapshots(dataDir, keyring, Math.max(top.seqno, record.commitSeqno), (read) => read());
   const before = await check();
@@ -120,5 +138,6 @@ async function repairAll(
   await damage.save();
   const { missing, lostSnapshot } = damage.state;
   const gone = lostSnapshot > 0 && bad.length === 0 ? [`the snapshot at entry ${lostSnapshot}`] : [];
-  return { last: top.seqno, missing, badSnapshots: [...bad.map(({ name }) => name), ...gone], snapshot: good[0] };
+  const badSnapshots = [...bad.map(({ name }) => name), ...gone];
+  return { last: top.seqno, missing, lostEnd: lostEndText(top, missing), badSnapshots, snapshot: good[0] };
 }

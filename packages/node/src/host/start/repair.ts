@@ -10,7 +10,7 @@ import { entriesText } from "../directory/damage-list.js";
 import { type Lack, LackError } from "../directory/lack.js";
 import type { Top } from "../repair/chunk-check.js";
 import { ChunkRepairs } from "../repair/chunk-repairs.js";
-import { lastSignature } from "../repair/last-signature.js";
+import { lastSignature, lostEndText } from "../repair/last-signature.js";
 import { copySnapshot, snapshotsUpTo } from "../repair/snapshot-check.js";
 import { pause } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
@@ -68,7 +68,9 @@ export async function readRepaired<T>(
       { dataDir, own: repairs.chunks.own, others: repairs.begin(), opens },
       await dataDir.findHardState(),
     );
-    const first = Math.max(1, Math.min(from, top.seqno));
+    const { ownSeqno = top.seqno } = top;
+    if (lack.isDoubt && ownSeqno === top.seqno) return true;
+    const first = Math.max(1, Math.min(from, ownSeqno));
     const front = snapshotSince === undefined ? undefined : from;
     for (let ranges = [{ first, last: top.seqno }], pauseMs = PAUSE_MS_MIN; ; pauseMs *= 2) {
       // A snapshot is less than the whole history.
@@ -76,7 +78,9 @@ export async function readRepaired<T>(
       const { count } = repairs;
       repairs.begin();
       await repairs.repair(ranges, top, front);
-      if (repairs.count > count) return true;
+      const lostEnd = lostEndText(top, dataDir.damage.state.missing);
+      if (lostEnd !== undefined) throw new NodeError("fault", `The ledger of this node has lost entries. ${lostEnd}.`);
+      if (repairs.count > count || lack.isDoubt) return true;
       ranges = dataDir.damage.state.missing.filter(({ last }) => last >= first && last <= top.seqno);
       const needed = ranges.filter((range) => range.first <= through).at(-1)?.last;
       if (refusal === undefined) {
@@ -150,8 +154,8 @@ export async function readRepaired<T>(
 
   for (let lack = first, attempts = 1; ; attempts++) {
     const hasChanged = attempts < ATTEMPTS_MAX && (await (lack.isOfRecord ? replaceRecord(lack) : overcome(lack)));
-    if (hasChanged) await dataDir.damage.save();
-    else if (lack.refusal !== undefined) throw lack.refusal;
+    if (!hasChanged && lack.refusal !== undefined) throw lack.refusal;
+    if (hasChanged && (!lack.isDoubt || repairs.count > 0)) await dataDir.damage.save();
     try {
       const files = await read(!hasChanged);
       problems.worked(START);

@@ -1,8 +1,10 @@
 /** Starts a node again with the ledger in its directory. */
-import { LackError } from "../directory/lack.js";
+import { type Lack, LackError } from "../directory/lack.js";
 import { readBack } from "../directory/read-back.js";
 import type { Keyring } from "../shared/keyring.js";
 import { type Beginning, begin, type Site } from "./beginning.js";
+
+const DOUBT: Lack = { from: Number.MAX_SAFE_INTEGER, through: Number.MAX_SAFE_INTEGER, isDoubt: true };
 
 /**
  * Repairs what it needs for that. A node with peers may have to wait for them.
@@ -17,9 +19,18 @@ export async function resume(site: Site, keyring: Keyring, staleMap?: string): P
   const read = (continues: boolean) =>
     readBack(dataDir, { ...owner, repairs: dataDir.attestation ? undefined : { continues } }, "resume");
   await dataDir.damage.sync();
-  const { replay, ...files } = await read(false).catch((error: unknown) => {
+  const repair = (error: unknown) => {
     if (!(error instanceof LackError)) throw error;
     return site.readRepaired(keyring, error.lack, read);
-  });
+  };
+  const { replay, ...files } = await ((await isAloneWithBackup(site))
+    ? site.readRepaired(keyring, DOUBT, read)
+    : read(false).catch(repair));
   return begin(site, { ...files, keyring, start: { type: "resume", replay, nodes: keyring.nodes } });
+}
+
+async function isAloneWithBackup({ settings, dataDir }: Site): Promise<boolean> {
+  if ((settings.archives?.length ?? 0) === 0 || dataDir.attestation !== undefined) return false;
+  // The start says what is wrong with a record that cannot be read.
+  return (await dataDir.findHardState().catch(() => undefined))?.hasPeers === false;
 }
