@@ -6,7 +6,6 @@ import { verifyLedger } from "@sealane/ledger";
 import { backUp, backupContents } from "@sealane/ledger/backup";
 import { backupDirectory } from "@sealane/ledger/files";
 import { damageEntry } from "@sealane/tidy/damage";
-import { settled } from "@sealane/tidy/settled";
 import { describe, expect, it } from "vitest";
 import { backupSource, recordsApp } from "../src/index.js";
 import {
@@ -73,32 +72,33 @@ describe("a node that joins from a snapshot", () => {
     expect(await verifyDirectory(second.dir)).toMatchObject({ ok: true, firstSeqno: 1 });
   });
 
-  it("does not count as a holder once it has met damage in its own copy", async () => {
+  it("does not count as a holder while it has damage that it cannot repair", async () => {
     const { lease } = stopped();
     const first = await started(await copyOf(stopped().dir));
     const second = await joined(first, OPTIONS);
     await until(() => holdingOf(first, second.node.nodeId)?.first === 1);
-    await damageEntry(join(second.dir, "ledger"), lease, "tag");
-    await expectProven(second, "lease");
-    expect(holdingOf(second).damaged).toBe(true);
+    for (const { dir } of [first, second]) await damageEntry(join(dir, "ledger"), lease, "tag");
+    await refusalOf(second, "/records/lease/history");
     await until(() => holdingOf(first, second.node.nodeId).damaged);
 
     const ballot = signedBy(await memberKey(first), { type: "remove-node", nodeId: first.node.nodeId }, first);
     const { error } = (await call(first.node, "POST", "/governance/ballots", ballot)).body;
     expect(error.message).toContain("may have the last good copy");
-    expect((await remove(first, second.node.nodeId)).status).toBe(200);
-    await second.node.stop();
-    expect(await readdir(second.dir)).toContain("damaged");
   });
 
-  it("does not count as a holder once a read has met a hole in its own copy", async () => {
+  it.each([
+    ["a flipped bit", (path) => damageEntry(dirname(path), stopped().lease, "tag")],
+    ["a hole", async (path) => writeFile(path, (await readFile(path)).fill(0, 8))],
+  ])("repairs its own copy once a read has met %s there", async (_, harm) => {
     const first = await started(await copyOf(stopped().dir));
     const second = await joined(first, OPTIONS);
     await until(() => holdingOf(first, second.node.nodeId)?.first === 1);
     const path = join(second.dir, "ledger", await chunkOf(join(second.dir, "ledger"), stopped().lease));
-    await writeFile(path, (await readFile(path)).fill(0, 8));
+    const good = await readFile(path);
+    await harm(path);
     await expectProven(second, "lease");
-    expect(holdingOf(second).damaged).toBe(true);
+    await until(() => holdingOf(second).repairs && !holdingOf(second).damaged);
+    expect((await readFile(path)).equals(good)).toBe(true);
   });
 
   it("keeps no damaged chunk, holds its last holder back, and continues after a restart", async () => {
@@ -114,9 +114,7 @@ describe("a node that joins from a snapshot", () => {
     await expectProven(second, "deed");
     expect((await call(second.node, "GET", `/tx/${deed}/receipt`)).status).toBe(200);
     const ballot = signedBy(await memberKey(first), { type: "remove-node", nodeId: first.node.nodeId }, first);
-    // The primary hands over when it finds its damage. The next one must hear what both nodes hold.
-    await until(async () => (await settled(first.node, second.node)) === second.node);
-    await until(() => holdingOf(second, first.node.nodeId)?.damaged);
+    await until(() => holdingOf(first).damaged && holdingOf(first, second.node.nodeId)?.first === last + 1);
     expect((await call(first.node, "POST", "/governance/ballots", ballot)).body.error).toMatchObject({
       retryable: true,
       message: expect.stringContaining(`Only this node holds the entries 1 to ${last}`),
@@ -167,7 +165,7 @@ describe("an archive", () => {
     await until(async () => (await chunksIn(folder)).length === names.length);
   });
 
-  it("counts only while it is there, and a damaged file is set aside and fetched again", async () => {
+  it("counts only while it is there, and a damaged file is repaired", async () => {
     const first = await started(await copyOf(stopped().dir));
     const second = await joined(first, OPTIONS);
     await until(() => holdingOf(second)?.first === 1);
@@ -183,7 +181,7 @@ describe("an archive", () => {
     await damageEntry(folder, stopped().deed, "tag");
     await expectProven(first, "deed");
     await until(async () => good.equals(await readFile(path).catch(() => Buffer.alloc(0))));
-    expect((await readdir(folder)).filter((name) => name.endsWith(".ignored"))).toHaveLength(1);
+    expect((await readdir(folder)).filter((name) => name.endsWith(".ignored"))).toEqual([]);
   });
 
   it("gives the past back to all nodes of a service that has lost it", async () => {
@@ -240,7 +238,9 @@ describe("an archive", () => {
     await node.until(() => problemsOf(node).length >= 2);
     expect(problemsOf(node).join("\n")).toContain("misspelt: it has no files");
     expect(problemsOf(node).join("\n")).toContain(`rely on the archive ${foreign}`);
-    await until(() => holdingOf(node).first < holdingOf(node).firstOnDisk);
-    expect(holdingOf(node).first).toBe(Number.parseInt(seam.slice(7), 10));
+    // The node has had that chunk before, so it takes it back.
+    const first = Number.parseInt(seam.slice(7), 10);
+    await until(() => holdingOf(node).firstOnDisk === first);
+    expect(holdingOf(node).first).toBe(first);
   });
 });

@@ -95,6 +95,11 @@ export class Damage {
     return [KEYS, NODE].some((twin) => this.#hits(machine, twin) > 1);
   }
 
+  /** A misplaced write can hit the backup, which lies on the same disk. */
+  hasHitBackup(machine: Machine): boolean {
+    return (this.#harms.get(machine) ?? []).some(({ path }) => !path.startsWith(`${DATA_DIR}/`));
+  }
+
   hasLostRecord(machine: Machine): boolean {
     return this.#hits(machine, RECORD) > 1;
   }

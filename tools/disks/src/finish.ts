@@ -73,7 +73,8 @@ export async function finish(scene: Scene): Promise<void> {
     throw new Violation("quiet", `the nodes send ${network.sentBytes - sentBytes} bytes, although nobody writes`);
   writes.checkDisks();
 
-  const isSound = (machine: Machine): boolean => isRepairable(scene) || !scene.damage.machines.includes(machine);
+  const isSound = (machine: Machine): boolean =>
+    (isRepairable(scene) && !scene.damage.hasHitBackup(machine)) || !scene.damage.machines.includes(machine);
   const sound = machines.filter((each) => isSound(each) && !scene.backingUp.has(each));
   if (!mustCommit || sound.length === 0) return;
   const machine = world.random.pick(sound);

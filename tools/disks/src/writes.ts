@@ -71,7 +71,8 @@ export class Writes {
 
   /** Whether no fault has hit the last good copy of any entry. */
   get isRepairable(): boolean {
-    return !this.#hasLostEntry;
+    // The entries of a misplaced write have never been on a disk.
+    return !this.#hasLostEntry && this.kept.length === this.confirmed.length;
   }
 
   /** Every fault that changes stored bytes must happen within this call. */

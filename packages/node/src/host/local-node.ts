@@ -247,24 +247,21 @@ export class LocalNode implements RunningNode {
   }
 
   /**
-   * To its clients and to the other nodes, this looks like a crash and a restart.
-   * @param staleMap - No page is lost, and only the indexes of this map are built again.
+   * Starts again after the loss of a page or of a chunk. To its clients and to the other nodes, this
+   * looks like a crash and a restart.
+   * @param staleMap - Nothing is lost, and only the indexes of this map are built again.
    */
-  async #rebuild(host: NodeHost, staleMap?: string): Promise<void> {
+  async #restart(host: NodeHost, { lost, staleMap }: { lost?: LostChunkError; staleMap?: string }): Promise<void> {
     const { keyring } = host;
     this.#host = undefined;
     this.#asked = host.serviceCertificate;
-    await host.stop();
-    if (staleMap === undefined) this.#countLoss();
-    await this.#enter((site) => resume(site, keyring, staleMap));
-  }
-
-  /** Like `#rebuild`. */
-  async #repair(host: NodeHost, error: LostChunkError): Promise<void> {
-    this.#host = undefined;
-    this.#asked = host.serviceCertificate;
-    await host.stop(true).catch(() => {}); // It fails for the same reason.
-    await this.#enter((site) => resumeAfterLoss(site, host, error));
+    // A node that stops for a lost page may find that a chunk is gone too.
+    const error = await host.stop(lost !== undefined).then(
+      () => lost,
+      (cause: unknown) => lost ?? (isRepairable(this.#site, keyring, cause) ? cause : Promise.reject(cause)),
+    );
+    if (lost === undefined && staleMap === undefined) this.#countLoss();
+    await this.#enter((site) => (error ? resumeAfterLoss(site, host, error) : resume(site, keyring, staleMap)));
   }
 
   async #takePart(beginning: Beginning): Promise<void> {
@@ -277,11 +274,12 @@ export class LocalNode implements RunningNode {
       await beginning.ledger.close();
       throw cause;
     }
+    const restart = (why: { lost?: LostChunkError }): void =>
+      void this.#keepDirectory(this.#restart(host, why)).catch(this.#fail);
     const host: NodeHost = new NodeHost(this.#site, this.#ports, beginning, (error) => {
       if (this.#stop !== undefined) this.#fail(error);
-      else if (this.#site.pages?.lost !== undefined) this.#keepDirectory(this.#rebuild(host)).catch(this.#fail);
-      else if (isRepairable(this.#site, host.keyring, error) && this.#isRareLoss())
-        this.#keepDirectory(this.#repair(host, error)).catch(this.#fail);
+      else if (this.#site.pages?.lost !== undefined) restart({});
+      else if (isRepairable(this.#site, host.keyring, error) && this.#isRareLoss()) restart({ lost: error });
       else this.#fail(error);
     });
     this.#host = host;
@@ -316,7 +314,7 @@ export class LocalNode implements RunningNode {
       return;
     }
     this.#staleMaps.add(map);
-    await this.#keepDirectory(this.#rebuild(host, map));
+    await this.#keepDirectory(this.#restart(host, { staleMap: map }));
   }
 
   /**
