@@ -247,8 +247,8 @@ export class LocalNode implements RunningNode {
   }
 
   /**
-   * Starts again after the loss of a page or of a chunk. To its clients and to the other nodes, this
-   * looks like a crash and a restart.
+   * Starts again after the loss of a page or of a chunk. To its clients and to the other nodes,
+   * this looks like a crash and a restart.
    * @param staleMap - Nothing is lost, and only the indexes of this map are built again.
    */
   async #restart(host: NodeHost, { lost, staleMap }: { lost?: LostChunkError; staleMap?: string }): Promise<void> {
