@@ -24,14 +24,24 @@ export function backUp(scene: Scene): void {
 }
 
 /** Continues the service from a copy of a node's directory, by a recovery or by a restore. */
-export async function continueFromCopy(scene: Scene): Promise<void> {
+export async function continueFromCopy(scene: Scene, chosen?: Machine): Promise<void> {
   const { random } = scene.world;
-  const machine = random.pick(scene.machines);
+  const machine = chosen ?? random.pick(scene.machines);
   const wanted = storedBy(scene, machine);
   const hasWorked = random.chance(0.5)
     ? await continueOn(scene, copyOf(scene, machine, "recovery"), { type: "recover" }, wanted)
     : await restore(scene, machine, DATA_DIR, wanted);
   scene.count(hasWorked ? "recoveries" : "refused recoveries");
+}
+
+/** A node repairs itself so soon that chance alone would seldom copy a damaged directory. */
+export async function continueFromDamage(scene: Scene): Promise<void> {
+  const { random } = scene.world;
+  const machine = random.pick(scene.machines);
+  await scene.writes.write();
+  for (const each of scene.machines) scene.kill(each);
+  scene.damage.inflict(machine, random.pick(["flipped bit", "zeroed block", "deleted file"]), true);
+  await continueFromCopy(scene, machine);
 }
 
 /**

@@ -4,6 +4,7 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { simulatedKeyWrapping, simulatedSuite } from "@sealane/crypto/simulated";
 import { SeededRandom } from "@sealane/sim";
 import { errorMessage } from "@sealane/wire";
+import { continueFromDamage } from "./commands.js";
 import { finish } from "./finish.js";
 import { Entries } from "./holdings.js";
 import type { World } from "./machine.js";
@@ -15,6 +16,8 @@ import { type Rule, Violation } from "./violation.js";
 import { VirtualTime } from "./virtual-time.js";
 
 const STEPS = 30;
+/** One in this many runs ends with the loss of all nodes but a damaged one. */
+const DISASTER_EVERY = 8;
 const NODE_COUNTS = [1, 2, 3, 3, 3, 3, 3, 5];
 
 export interface Run {
@@ -59,7 +62,7 @@ export async function run(seed: number): Promise<Run> {
     scene = new Scene(world, await foundService(world, random.pick(NODE_COUNTS)));
     const { length } = scene.machines;
     world.tell(`${length} nodes, bad disks: ${scene.badDisks.length}, ${JSON.stringify(world.options)}`);
-    await Promise.race([scene.failed, live(scene)]);
+    await Promise.race([scene.failed, live(scene, seed)]);
   };
   const failure = await time.run(play()).then(
     () => undefined,
@@ -73,7 +76,8 @@ export async function run(seed: number): Promise<Run> {
   return result;
 }
 
-async function live(scene: Scene): Promise<void> {
+async function live(scene: Scene, seed: number): Promise<void> {
   for (let step = 0; step < STEPS; step++) await takeStep(scene);
   await finish(scene);
+  if (seed % DISASTER_EVERY === 0) await continueFromDamage(scene);
 }
