@@ -17,7 +17,6 @@ import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
 import type { LostChunkError } from "./directory/own-files.js";
 import { NodePages, PAGES_FILE, unlessLostPage } from "./directory/page-storage.js";
-import { scrubIndexes } from "./directory/scrub-indexes.js";
 import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
@@ -27,9 +26,8 @@ import { deadline } from "./shared/deadline.js";
 import { Deferred } from "./shared/deferred.js";
 import { asNodeError, NodeError, retiredError } from "./shared/errors.js";
 import type { NodeKeys } from "./shared/keyring.js";
-import { isRepairable, resumeAfterLoss } from "./start/after-loss.js";
 import type { Beginning, Site, Starter } from "./start/beginning.js";
-import { resume } from "./start/resume.js";
+import { isRepairable, resume } from "./start/resume.js";
 import type { SiteWithPeers, WithPeers } from "./with-peers.js";
 
 /**
@@ -261,7 +259,8 @@ export class LocalNode implements RunningNode {
       (cause: unknown) => lost ?? (isRepairable(this.#site, keyring, cause) ? cause : Promise.reject(cause)),
     );
     if (lost === undefined && staleMap === undefined) this.#countLoss();
-    await this.#enter((site) => (error ? resumeAfterLoss(site, host, error) : resume(site, keyring, staleMap)));
+    if (error === undefined) return this.#enter((site) => resume(site, keyring, staleMap));
+    await this.#enter(async (site) => (await import("./start/after-loss.js")).resumeAfterLoss(site, host, error));
   }
 
   async #takePart(beginning: Beginning): Promise<void> {
@@ -303,6 +302,7 @@ export class LocalNode implements RunningNode {
 
   async #scrubIndexes({ isAtCheckpoint, start }: Beginning, host: NodeHost): Promise<void> {
     if (isAtCheckpoint !== true || start.type !== "resume") return;
+    const { scrubIndexes } = await import("./directory/scrub-indexes.js");
     const map = await scrubIndexes(start.replay.state.store, host.stopping, this.#clock).catch((error: unknown) =>
       host.stopping.aborted ? undefined : unlessLostPage(error),
     );

@@ -1,18 +1,12 @@
 /** Starts a node again within its process, after a chunk was removed or replaced under it. */
 import { parseTxId } from "@sealane/wire";
 import type { NodeState } from "@sealane/wire/api";
-import { LostChunkError } from "../directory/own-files.js";
+import type { LostChunkError } from "../directory/own-files.js";
 import { survey } from "../directory/survey.js";
 import { NodeError } from "../shared/errors.js";
 import type { Keyring } from "../shared/keyring.js";
 import type { Beginning, Site } from "./beginning.js";
 import { resume } from "./resume.js";
-
-/** Whether a start may get back what the running node has lost with this error. */
-export function isRepairable({ keys, settings }: Site, { nodes }: Keyring, error: unknown): error is LostChunkError {
-  const hasSource = nodes.some(({ id }) => id !== keys.id) || (settings.archives ?? []).length > 0;
-  return error instanceof LostChunkError && hasSource && keys.attested === undefined;
-}
 
 /**
  * @param before - The node as it has stopped.

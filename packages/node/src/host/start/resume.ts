@@ -1,5 +1,6 @@
 /** Starts a node again with the ledger in its directory. */
 import { type Lack, LackError } from "../directory/lack.js";
+import { LostChunkError } from "../directory/own-files.js";
 import { readBack } from "../directory/read-back.js";
 import type { Keyring } from "../shared/keyring.js";
 import { type Beginning, begin, type Site } from "./beginning.js";
@@ -27,6 +28,12 @@ export async function resume(site: Site, keyring: Keyring, staleMap?: string): P
     ? site.readRepaired(keyring, DOUBT, read)
     : read(false).catch(repair));
   return begin(site, { ...files, keyring, start: { type: "resume", replay, nodes: keyring.nodes } });
+}
+
+/** Whether a start may get back what the running node has lost with this error. */
+export function isRepairable({ keys, settings }: Site, { nodes }: Keyring, error: unknown): error is LostChunkError {
+  const hasSource = nodes.some(({ id }) => id !== keys.id) || (settings.archives ?? []).length > 0;
+  return error instanceof LostChunkError && hasSource && keys.attested === undefined;
 }
 
 async function isAloneWithBackup({ settings, dataDir }: Site): Promise<boolean> {
