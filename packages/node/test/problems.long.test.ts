@@ -44,7 +44,8 @@ it("a node says which snapshots it does not use, and why", async () => {
   await third.node.stop();
   const dir = await copyOf(third.dir);
   const { lastSeqno } = first.node.state();
-  while (first.node.state().snapshots.last <= lastSeqno) await put(first, "after");
+  // A write that changes nothing adds no entry.
+  for (let n = 0; first.node.state().snapshots.last <= lastSeqno; n++) await put(first, "after", n);
   await first.node.stop();
   const newest = (await readdir(join(first.dir, "snapshots")))
     .filter((name) => name.endsWith(".committed"))
