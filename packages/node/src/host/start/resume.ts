@@ -1,4 +1,6 @@
 /** Starts a node again with the ledger in its directory. */
+import { errorCode } from "@sealane/wire";
+import { causesOf } from "../../base/errors.js";
 import { type Lack, LackError } from "../directory/lack.js";
 import { LostChunkError } from "../directory/own-files.js";
 import { readBack } from "../directory/read-back.js";
@@ -17,8 +19,11 @@ export async function resume(site: Site, keyring: Keyring, staleMap?: string): P
   const hasJoined = keyring.nodes.some(({ id }) => id !== keys.id);
   const owner = { ...settings, keys, keyring, pages, signal, staleMap, hasJoined };
   // An attested node comes back as a new one, and sets a ledger aside that it cannot use.
-  const read = (continues: boolean) =>
+  const readOnce = (continues: boolean) =>
     readBack(dataDir, { ...owner, repairs: dataDir.attestation ? undefined : { continues } }, "resume");
+  // If a file vanishes after it was listed, the next reading finds it missing, and that is damage.
+  const read = (continues: boolean) =>
+    readOnce(continues).catch((error: unknown) => (hasVanished(error) ? readOnce(continues) : Promise.reject(error)));
   await dataDir.damage.sync();
   const repair = (error: unknown) => {
     if (!(error instanceof LackError)) throw error;
@@ -34,6 +39,10 @@ export async function resume(site: Site, keyring: Keyring, staleMap?: string): P
 export function isRepairable({ keys, settings }: Site, { nodes }: Keyring, error: unknown): error is LostChunkError {
   const hasSource = nodes.some(({ id }) => id !== keys.id) || (settings.archives ?? []).length > 0;
   return error instanceof LostChunkError && hasSource && keys.attested === undefined;
+}
+
+function hasVanished(error: unknown): boolean {
+  return causesOf(error).some((cause) => errorCode(cause) === "ENOENT");
 }
 
 async function isAloneWithBackup({ settings, dataDir }: Site): Promise<boolean> {
