@@ -20,7 +20,6 @@ import { CheckpointKeeper } from "./directory/checkpoint-keeper.js";
 import { unlessLostPage } from "./directory/page-storage.js";
 import type { SnapshotFileOutput } from "./directory/snapshot-store.js";
 import { type Storage, storageOf } from "./directory/storage.js";
-import { issuerFollower } from "./issuer-keys.js";
 import { askNetwork, otherUrls } from "./joining/ask-network.js";
 import type { Asker } from "./joining/node-client.js";
 import { OpenCalls } from "./open-calls.js";
@@ -50,7 +49,7 @@ export class NodeHost {
   readonly #snapshotFiles: Beginning["snapshots"];
   readonly #onFailed: (error: unknown) => void;
   readonly #stopping = new AbortController();
-  readonly #issuers: ReadonlyMap<string, ReturnType<typeof issuerFollower>>;
+  readonly #issuers = new Map<string, { fetchNow(): void }>();
   #keyring: Keyring;
   readonly #storage: Storage;
   readonly #checkpoints: CheckpointKeeper | undefined;
@@ -121,8 +120,7 @@ export class NodeHost {
     this.#time.start();
     clock.soon(this.#time.compare);
     this.#past = new PastHost(site, beginning, this);
-    this.#issuers = new Map(app.issuers.map((issuer) => [issuer, issuerFollower(issuer, this, observer)]));
-    for (const follower of this.#issuers.values()) follower.follow(this.#stopping.signal).catch(this.#fail);
+    for (const issuer of app.issuers) this.#followIssuer(issuer).catch(this.#fail);
   }
 
   /** A core that has stopped reads no more pages, because another one may have the file. */
@@ -426,6 +424,14 @@ export class NodeHost {
     if (output.type === "snapshot-dropped") return;
     const failure = isRefused ? "the disk is nearly full, or a write has to wait" : problem;
     this.handle({ type: "snapshot-stored", seqno, ...(failure === undefined ? {} : { failure }) });
+  }
+
+  /** Few applications have an issuer, so only they load this code. */
+  async #followIssuer(issuer: string): Promise<void> {
+    const { issuerFollower } = await import("./issuer-keys.js");
+    const follower = issuerFollower(issuer, this, this.#site.settings.observer);
+    this.#issuers.set(issuer, follower);
+    await follower.follow(this.#stopping.signal);
   }
 
   async #inquire(address: string): Promise<void> {
