@@ -1,5 +1,5 @@
 /** Real processes that are all damaged at once, and the command for a node that is alone. */
-import { cp, readdir, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
+import { cp, readdir, readFile, rename, rm, stat, truncate, writeFile } from "node:fs/promises";
 import { open } from "@sealane/embedded";
 import { expect, test, vi } from "vitest";
 import { contentsOf, digestsOf } from "./directories/contents.js";
@@ -36,6 +36,14 @@ test("one fault on each of three nodes stops nothing", LONG, async () => {
   await ok("backup", at("backup"), "--data-dir", nodes[0].dataDir);
   await nodes[0].stop();
   expect((await nodes[0].end).stderr).toMatch(/repaired ledger_\S+ from the node at/);
+
+  // The command asks the other nodes too.
+  const { dataDir } = nodes[0];
+  const whole = digestsOf(await contentsOf(`${dataDir}/ledger`));
+  await rm(await pathOf(dataDir, "committed chunk"));
+  await rm(await pathOf(dataDir, "first chunk"));
+  await ok("ledger", "repair", dataDir);
+  expect(digestsOf(await contentsOf(`${dataDir}/ledger`))).toEqual(whole);
 });
 
 /** A closed folder with several chunks and a backup of all of it. */
@@ -58,8 +66,7 @@ test("one command repairs a folder from its backup, and says what no backup has"
   for (const what of ["committed chunk", "open chunk", "first chunk"]) {
     for (const how of ["block", "deleted"]) {
       await cp(at("folder"), at("copy"), { recursive: true });
-      const [first] = [...(await contentsOf(at("copy/ledger"))).keys()].filter((name) => name.startsWith("ledger_1-"));
-      await harm(what === "first chunk" ? at(`copy/ledger/${first}`) : await pathOf(at("copy"), what), how);
+      await harm(await pathOf(at("copy"), what), how);
       expect(await repair("copy"), `${what} ${how}`).toMatchObject({ code: 1 });
       const repaired = await repair("copy", "--from", at("backup"));
       expect(repaired, `${what} ${how}`).toMatchObject({ code: 0, err: "" });
@@ -82,7 +89,7 @@ test("one command repairs a folder from its backup, and says what no backup has"
   await harm(path, "block", 0.75);
   expect(await repair("folder", "--from", at("backup"))).toMatchObject({
     code: 1,
-    err: expect.stringMatching(/no good copy of entry \d+ was found\. Try another backup .* If there is none/),
+    err: expect.stringMatching(/no good copy of entry \d+ was found\. Try another backup .* Without a copy/),
   });
   await ledger.close();
 });
@@ -182,9 +189,36 @@ test("the command that repairs passes nothing that a later command refuses", LON
   await fresh();
   const foreign = await readFile(at("stranger/ledger/ledger_1"));
   await writeFile(await pathOf(at("copy"), "committed chunk"), foreign);
-  expect((await repair("--from", at("backup"))).out[0]).toMatch(/another ledger .* is now ledger_\S+\.ignored/);
+  expect((await repair("--from", at("backup"))).out[0]).toMatch(/other entries, which are now in ledger_\S+\.ignored/);
   const [kept] = (await readdir(at("copy/ledger"))).filter((name) => name.endsWith(".ignored"));
   expect((await readFile(at(`copy/ledger/${kept}`))).equals(foreign)).toBe(true);
+
+  // The only copy of the last entries lies under the name of an older chunk.
+  await fresh();
+  const [older, last] = [await pathOf(at("copy"), "committed chunk"), await pathOf(at("copy"), "open chunk")];
+  const misplaced = await readFile(last);
+  await rename(last, older);
+  await ok("ledger", "repair", at("copy"), "--from", at("backup"));
+  const [aside] = (await readdir(at("copy/ledger"))).filter((name) => name.endsWith(".ignored"));
+  expect((await readFile(at(`copy/ledger/${aside}`))).equals(misplaced)).toBe(true);
+});
+
+test("the command says how to continue without lost entries, until that is done", LONG, async () => {
+  const at = await newDirectory();
+  const node = await run(at("node"), "start", ...LISTEN, "--snapshot-every", "10");
+  for (let count = 0; count < 40; count++) await node.client.put("key", count);
+  await node.stop();
+  await rm(await pathOf(at("node"), "committed chunk"));
+  const { err } = await command(["ledger", "repair", at("node")]);
+  const [, snapshot, last] = /because (\S+) has all values\. .* chunks up to entry (\d+)/.exec(err);
+  for (const name of await readdir(at("node/snapshots"))) if (name !== snapshot) await rm(at(`node/snapshots/${name}`));
+  for (const name of await readdir(at("node/ledger")))
+    if (Number(/^ledger_(\d+)/.exec(name)?.[1]) <= Number(last)) await rm(at(`node/ledger/${name}`));
+  expect(await command(["ledger", "repair", at("node")])).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/has all values\.\n$/),
+  });
+  expect((await (await run(at("node"), "start")).client.get("key")).value).toBe(39);
 });
 
 test("the command that repairs fills an archive again, unless its folder is gone", LONG, async () => {

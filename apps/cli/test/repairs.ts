@@ -19,6 +19,7 @@ const namesIn = async (folder: string, pattern: RegExp): Promise<string[]> =>
 /** The path of a file in a node's directory, by the name that the tests have for it. */
 export async function pathOf(dataDir: string, what: string): Promise<string> {
   const [ledger, snapshots] = [join(dataDir, "ledger"), join(dataDir, "snapshots")];
+  if (what === "first chunk") return join(ledger, (await namesIn(ledger, /committed$/))[0]);
   if (what === "committed chunk") return join(ledger, (await namesIn(ledger, /committed$/))[1]);
   if (what === "open chunk") return join(ledger, (await namesIn(ledger, /^ledger_\d+$/)).at(-1));
   if (what === "snapshot") return join(snapshots, (await namesIn(snapshots, /committed$/)).at(-1));

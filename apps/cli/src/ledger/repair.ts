@@ -25,7 +25,7 @@ export async function repair(io: Io, directory: string, { from = [] }: { readonl
     throw cause instanceof NodeError ? new CliError(cause.message, { cause }) : cause;
   });
   for (const why of done.silent) io.warnLine(`sealane: ${safeText(why)}`);
-  if (done.lostEnd !== undefined) throw new CliError(done.lostEnd.replace(/^The/, "the"));
+  if (done.lostEnd !== undefined) throw new CliError(done.lostEnd);
   if (done.missing.length > 0) throw new CliError(lostText(done, from.length > 0));
   const loss = await lossIn(new DataDir(directory));
   if (loss !== undefined) throw new CliError(`${loss.what}. ${done.hasPeers ? FROM_PRIMARY : ENDS_EARLY}`);
@@ -57,17 +57,21 @@ const FROM_OTHERS = "The node repairs that from the other nodes when it runs";
 const FROM_PRIMARY = "The node gets its last entries from the primary when it runs";
 const ENDS_EARLY = "No copy of its last entries was found. The next start says how to continue";
 
-function lostText({ missing, hasPeers, snapshot }: RepairedFiles, hasBackup: boolean): string {
-  const last = missing.at(-1)?.last ?? 0;
-  const sources = tryAdvice(hasBackup);
-  const ways = [
-    `no good copy of ${entriesText(missing)} was found`,
-    hasPeers ? `${sources}, or start the other nodes` : sources,
-    snapshot !== undefined && snapshot.seqno >= last
-      ? `If there is none, all current values stay, because ${snapshot.name} has them. To continue without the history ` +
-        `before that, move all other snapshots, and the chunks up to entry ${snapshot.seqno}, out of the directory`
-      : `If there is none and the node still starts, it saves its values in a new snapshot. Otherwise its ` +
-        "refusal says how to restore the entries before these",
-  ];
-  return ways.join(". ");
+function lostText(done: RepairedFiles, hasBackup: boolean): string {
+  const sources = `${tryAdvice(hasBackup)}${done.hasPeers ? ", or start the other nodes" : ""}`;
+  return `no good copy of ${entriesText(done.missing)} was found. ${sources}. ${withoutCopy(done)}`;
+}
+
+/** Says what remains if nobody has a copy. */
+function withoutCopy({ missing, first, snapshot }: RepairedFiles): string {
+  const lastLost = missing.at(-1)?.last ?? 0;
+  if (snapshot === undefined || snapshot.seqno < lastLost)
+    return (
+      "Without a copy, start the node. If it starts, it saves its current values in a new snapshot. " +
+      "If it refuses, its message says how to restore the entries before these"
+    );
+  const kept = `Without a copy, only that part of the history is lost, because ${snapshot.name} has all values`;
+  if (lastLost < first) return kept;
+  const files = `the chunks up to entry ${snapshot.seqno} and all other snapshots`;
+  return `${kept}. To continue without the history before that snapshot, move ${files} out of the directory`;
 }

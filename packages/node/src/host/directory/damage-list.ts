@@ -116,7 +116,7 @@ export class DamageList {
     return joined([...this.state.missing, ...this.#suspects], RANGES_MAX);
   }
 
-  /** Of the entries in `checked`, exactly those in `missing` are missing now. */
+  /** Replaces all that the list says about a range with the result of its check. */
   handleChecked(checked: SeqnoRange, missing: readonly SeqnoRange[] = []): void {
     const outside = (ranges: readonly SeqnoRange[]): SeqnoRange[] =>
       ranges

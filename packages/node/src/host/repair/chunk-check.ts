@@ -59,7 +59,7 @@ export interface CheckedChunk extends SeqnoRange {
   readonly isPart: boolean;
   /** Given if the file is wrong, and no entry is missing. */
   readonly write: ((draft: string) => Promise<void>) | undefined;
-  /** The file belongs to another ledger, and `write` keeps it under this name. */
+  /** The file has other entries, whose only copy it may be. `write` keeps it under this name. */
   readonly foreign?: string | undefined;
 }
 
@@ -137,7 +137,8 @@ export class ChunkCheck {
     const size = sizeOf(right);
     const difference = differenceOf(right, had);
     if (difference === undefined && (isPart || size === had.bytes.length)) return { ...result, size };
-    const isForeign = entries.every(({ buffer }) => buffer !== had.bytes.buffer) && this.#hasNoOwnEntry(had.bytes);
+    // A file with one damaged entry looks like a file with one foreign entry.
+    const isForeign = entries.every(({ buffer }) => buffer !== had.bytes.buffer) && salvage(had.bytes).size > 1;
     const foreign = isForeign ? ignoredName(name, environment.clock.timeOfDayMs()) : undefined;
     const write = async (draft: string): Promise<void> => {
       await this.#dataDir.checkLately();
@@ -148,12 +149,6 @@ export class ChunkCheck {
       await writeWhole(disk, folder, name, draft, right);
     };
     return { ...result, size, write, foreign };
-  }
-
-  /** Whether the file has entries, but none of this ledger. One damaged entry looks the same. */
-  #hasNoOwnEntry(bytes: Uint8Array): boolean {
-    const found = [...salvage(bytes)];
-    return found.length > 1 && found.every(([at, copies]) => !copies.some((each) => this.#isOwn(each, at)));
   }
 
   /** Finds the first signature after this entry in files, because a node could forge one. */

@@ -101,7 +101,7 @@ export class ChunkRepairs {
     for (const source of sources) if (!this.#wrong.has(source)) problems.worked(`trust ${source}`);
     if (!isRepair) return;
     this.count += 1;
-    const kept = foreign === undefined ? "" : ` (the file of another ledger that had this name is now ${foreign})`;
+    const kept = foreign === undefined ? "" : ` (the file had other entries, which are now in ${foreign})`;
     dataDir.damage.noteRepair(name, (sources.join(" and ") || "its own entries") + kept);
   }
 

@@ -32,11 +32,11 @@ export async function lastSignature(parts: Parts, record: HardState | undefined)
   return { ...best, stoppedAt, ownSeqno: own.seqno, fits: (end, fileBytes) => isKnownEnd || end <= fileBytes };
 }
 
-/** @returns a sentence if a backup is ahead of the ledger, and a repair could not change that. */
+/** Says so if a backup is ahead of the ledger, and a repair could not change that. */
 export function lostEndText({ seqno, ownSeqno = seqno }: Top, missing: readonly SeqnoRange[]): string | undefined {
   if (ownSeqno === seqno || !missing.some(({ last }) => last > ownSeqno)) return undefined;
   const end = ownSeqno === 0 ? "has no signature left" : `ends with the signature in entry ${ownSeqno}`;
-  const what = `The backup has entry ${seqno}, but the ledger ${end}, and nothing shows how many entries have followed`;
+  const what = `the backup has entry ${seqno}, but the ledger ${end}, and nothing shows how many entries have followed`;
   return `${what}. Put the newer files of the ledger back, or restore the backup with \`sealane restore\``;
 }
 

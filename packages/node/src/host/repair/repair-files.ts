@@ -9,6 +9,7 @@ import { ownerProblem } from "@sealane/ledger/files/internal";
 import type { SeqnoRange } from "@sealane/ledger/internal";
 import { errorMessage } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
+import type { HardState } from "../../core/state/replay.js";
 import { DataDir } from "../directory/data-dir.js";
 import { COMMIT_HINT_MS } from "../directory/storage.js";
 import { keylessError, survey } from "../directory/survey.js";
@@ -18,6 +19,7 @@ import { pause } from "../shared/clock.js";
 import { NodeError } from "../shared/errors.js";
 import { type Keyring, opensWith, tlsIdentity } from "../shared/keyring.js";
 import { Problems } from "../shared/problems.js";
+import type { Top } from "./chunk-check.js";
 import { ChunkRepairs } from "./chunk-repairs.js";
 import { lastSignature, lostEndText, notedSignature } from "./last-signature.js";
 import { nodeCopies } from "./node-copies.js";
@@ -30,7 +32,9 @@ export interface RepairedFiles {
   readonly last: number;
   /** The entries of which no source has a good copy. */
   readonly missing: readonly SeqnoRange[];
-  /** Given if a backup is ahead of the ledger. It says so in whole sentences. */
+  /** The first entry that had a file in the ledger before the repair. */
+  readonly first: number;
+  /** Given if a backup is ahead of the ledger. It says so, and what to do. */
   readonly lostEnd: string | undefined;
   /** The damaged snapshots that no archive has. The node replaces them when it runs. */
   readonly badSnapshots: readonly string[];
@@ -77,38 +81,42 @@ export async function repairFiles(
   const parts = { dataDir, problems: new Problems(observer), signal, owner: `repair-${keys.id}`, nodes: () => nodes };
   const repairs = new ChunkRepairs({ ...parts, archives, isOwn: opensWith(suite, keyring) });
   try {
-    const repaired = await repairAll(dataDir, keyring, repairs, [...archives, ...folders], isRunning);
+    await dataDir.damage.sync();
+    const { record, top } = await findEnd(dataDir, keyring, repairs, isRunning);
+    const first = await repairEntries(dataDir, repairs, record, top);
+    const snapshots = await repairSnapshots(dataDir, keyring, [...archives, ...folders], record, top);
+    await dataDir.damage.save();
+    const { missing } = dataDir.damage.state;
+    const entries = { first, last: top.seqno, missing, lostEnd: lostEndText(top, missing) };
     const silent = [...repairs.silent].map(([name, error]) => `${name} cannot be used: ${errorMessage(error)}`);
-    return { ...repaired, isRunning, hasPeers: others.length > 0, silent };
+    return { ...entries, ...snapshots, isRunning, hasPeers: others.length > 0, silent };
   } finally {
     client.close();
     await dataDir.release();
   }
 }
 
-async function repairAll(
+/** Finds the last signature that a repair may rely on. It repairs the record of a stopped node. */
+async function findEnd(
   dataDir: DataDir,
   keyring: Keyring,
   repairs: ChunkRepairs,
-  archives: readonly (string | ArchiveStore)[],
   isRunning: boolean,
-): Promise<Pick<RepairedFiles, "last" | "missing" | "lostEnd" | "badSnapshots" | "snapshot">> {
-  const { damage, ledgerPath, disk, environment } = dataDir;
-  await damage.sync();
+): Promise<{ readonly record: HardState; readonly top: Top }> {
+  const { clock, suite } = dataDir.environment;
   // Only the record shows how far a node that runs has committed.
-  if (isRunning) await pause(environment.clock, 1.2 * COMMIT_HINT_MS);
+  if (isRunning) await pause(clock, 1.2 * COMMIT_HINT_MS);
   const record = await dataDir.requireHardState();
   if (!isRunning) await dataDir.repair(record);
-  const parts = {
-    dataDir,
-    own: repairs.chunks.own,
-    others: repairs.begin(),
-    opens: opensWith(environment.suite, keyring),
-  };
+  const parts = { dataDir, own: repairs.chunks.own, others: repairs.begin(), opens: opensWith(suite, keyring) };
+  if (!isRunning) return { record, top: await lastSignature(parts, record) };
   const committed = { seqno: record.commitSeqno };
-  const top = isRunning
-    ? ((await notedSignature(parts, record, committed)) ?? committed)
-    : await lastSignature(parts, record);
+  return { record, top: (await notedSignature(parts, record, committed)) ?? committed };
+}
+
+/** @returns the first entry that had a file in the ledger. */
+async function repairEntries(dataDir: DataDir, repairs: ChunkRepairs, record: HardState, top: Top): Promise<number> {
+  const { ledgerPath, disk } = dataDir;
   await repairs.repair([{ first: 1, last: top.seqno }], top);
   // The node has also lost what it once had, and what is neither in its ledger nor in an archive.
   const note = await readArchiveNote(ledgerPath, disk);
@@ -127,17 +135,25 @@ async function repairAll(
       .filter(({ first, last }) => first <= last && last <= note.last);
     await repairs.repair(holes, top, had, archive);
   }
+  return last + 1;
+}
 
+async function repairSnapshots(
+  dataDir: DataDir,
+  keyring: Keyring,
+  archives: readonly (string | ArchiveStore)[],
+  record: HardState,
+  top: Top,
+): Promise<Pick<RepairedFiles, "badSnapshots" | "snapshot">> {
+  const { damage } = dataDir;
   const check = () => checkSnapshots(dataDir, keyring, Math.max(top.seqno, record.commitSeqno), (read) => read());
   const before = await check();
   const noted = Math.min(damage.state.snapshot, top.seqno);
   const lost = [...before.bad.map(({ seqno }) => seqno), ...(noted > (before.good[0]?.seqno ?? 0) ? [noted] : [])];
   for (const seqno of new Set(lost)) await copySnapshot(dataDir, keyring, archives, { first: seqno, last: seqno });
   const { good, bad } = lost.length === 0 ? before : await check();
-  damage.state.lostSnapshot = Math.max(0, ...lost.filter((at) => good.every(({ seqno }) => seqno !== at)));
-  await damage.save();
-  const { missing, lostSnapshot } = damage.state;
+  const lostSnapshot = Math.max(0, ...lost.filter((at) => good.every(({ seqno }) => seqno !== at)));
+  damage.state.lostSnapshot = lostSnapshot;
   const gone = lostSnapshot > 0 && bad.length === 0 ? [`the snapshot at entry ${lostSnapshot}`] : [];
-  const badSnapshots = [...bad.map(({ name }) => name), ...gone];
-  return { last: top.seqno, missing, lostEnd: lostEndText(top, missing), badSnapshots, snapshot: good[0] };
+  return { badSnapshots: [...bad.map(({ name }) => name), ...gone], snapshot: good[0] };
 }

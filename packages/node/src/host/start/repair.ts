@@ -79,7 +79,7 @@ export async function readRepaired<T>(
       repairs.begin();
       await repairs.repair(ranges, top, front);
       const lostEnd = lostEndText(top, dataDir.damage.state.missing);
-      if (lostEnd !== undefined) throw new NodeError("fault", `The ledger of this node has lost entries. ${lostEnd}.`);
+      if (lostEnd !== undefined) throw new NodeError("fault", `The ledger of this node has lost entries: ${lostEnd}.`);
       if (repairs.count > count || lack.isDoubt) return true;
       ranges = dataDir.damage.state.missing.filter(({ last }) => last >= first && last <= top.seqno);
       const needed = ranges.filter((range) => range.first <= through).at(-1)?.last;
