@@ -50,6 +50,8 @@ export function addStatus(program: Command, io: Io): void {
     const { askLateness } = await import("../late-nodes.js");
     const seen = await withService(options, async (client, service) => {
       const { pem } = service;
+      // The node of a folder may have started only for this command. A read waits until it leads.
+      if (options.dataDir !== undefined) await upgradeOf(client);
       const node = await client.state();
       // Such a node answers no other question.
       if (awaitsRepair(node)) return { node };
