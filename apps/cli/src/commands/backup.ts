@@ -63,9 +63,9 @@ export function addBackup(program: Command, io: Io): void {
       const keyProblem = await (await import("../ledger/folder-key.js")).folderKeyProblem(dataDir);
       const runOnce = async (): Promise<void> => {
         const done = await backUpNode(options);
-        await report(io, done, flags);
         const { startsAt, warnings = [] } = done;
         const problems = keyProblem === undefined ? done.problems : [...done.problems, keyProblem];
+        await report(io, { ...done, ok: problems.length === 0, problems }, flags);
         const lack = startsAt === undefined ? [] : [lackOf(startsAt)];
         // A single run ends with its last problem.
         warn([...lack, ...warnings, ...(every === undefined ? problems.slice(0, -1) : problems)]);
