@@ -1,4 +1,6 @@
 /** Entry point `@sealane/ledger/internal`: what only sibling packages need. It may change. */
+export { type BackupEnd, endAfterRun, extendBackup } from "./backup/extend.js";
+export { withJoinedPieces } from "./backup/pieces.js";
 export { lastCheckpoint } from "./backup/place.js";
 export { holding } from "./chunks/ledger-source.js";
 export { chunkParts, type RebuildParts, rebuildChunk, type SeqnoRange, type WantedChunk } from "./chunks/rebuild.js";
@@ -20,3 +22,4 @@ export {
   withLaterCodec,
 } from "./prove/named-codecs.js";
 export { SNAPSHOT_RANKING, snapshotStepsInParts } from "./snapshot/encode-snapshot.js";
+export { rebuildTiles } from "./witness/extend-log.js";

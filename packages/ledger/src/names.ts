@@ -19,6 +19,9 @@ export const NODE_FILES = {
   service: "service.pem",
   memberKey: "member0.private.pem",
   memberEncryptionKey: "member0.encryption.private.pem",
+  recoveryKey: "recovery-key.pem",
+  /** The folder in which the programs of an embedded ledger note how far its backup is. */
+  backingUp: "backing-up",
   archives: "archives.json",
   pages: "pages.cache",
   oldPages: "pages.cache.old",
@@ -56,7 +59,7 @@ const CHUNK_NAME = /^ledger_([1-9][0-9]{0,15})(?:-([1-9][0-9]{0,15})(\.committed
 const SET_ASIDE = /^ledger_.*\.(?:ignored|recovery)$/;
 /** CCF 1.x also wrote an underscore and digits after `.committed`. */
 const SNAPSHOT_NAME = /^snapshot_([1-9][0-9]{0,15})_([1-9][0-9]{0,15})(\.committed(?:_[0-9]+)?)?$/;
-const TAIL_NAME = /^tail_([1-9][0-9]{0,15})-([1-9][0-9]{0,15})$/;
+const PIECE_NAME = /^ledger\/tail_([1-9][0-9]{0,15})-([1-9][0-9]{0,15})(?:_([1-9][0-9]{0,15}))?$/;
 const CHECKPOINT_NAME = /^checkpoint_([0-9]{1,16})\.(json|end)$/;
 const COPY_NAME = /(?:^|\/)(?:ledger|tail)_([1-9][0-9]{0,14})(?:-([1-9][0-9]{0,14}))?(?:\.[^/]*)?$/;
 
@@ -160,10 +163,21 @@ export function tailName({ first, last }: { readonly first: number; readonly las
   return `${LEDGER_FOLDER}${PREFIX.tail}${first}-${last}`;
 }
 
-/** @param name - Without its folder. */
-export function parseTailName(name: string): { readonly first: number; readonly last: number } | undefined {
-  const [, first, last] = TAIL_NAME.exec(name) ?? [];
-  return first === undefined ? undefined : { first: Number(first), last: Number(last) };
+/** A piece has the bytes of the tail `first` to `last`, from `offset` on. */
+export interface PieceName {
+  readonly first: number;
+  readonly last: number;
+  readonly offset: number;
+}
+
+/** The name has its folder. With the offset 0, it is that of the whole tail. */
+export function pieceName(piece: PieceName): string {
+  return piece.offset === 0 ? tailName(piece) : `${tailName(piece)}_${piece.offset}`;
+}
+
+export function parsePieceName(name: string): PieceName | undefined {
+  const [, first, last, offset = 0] = PIECE_NAME.exec(name) ?? [];
+  return first === undefined ? undefined : { first: Number(first), last: Number(last), offset: Number(offset) };
 }
 
 export function checkpointName(seqno: number): string {

@@ -6,11 +6,11 @@ import { MemoryDisk } from "../src/testing/memory-disk.js";
 import { memoryLedger } from "../src/testing/memory-ledger.js";
 import { createLedger, genesis, node, put, servicePem, sign, type TestNode, V2 } from "./fixture.js";
 
-export async function startNode(signer: TestNode = node, certificate = servicePem) {
+export async function startNode(signer: TestNode = node, certificate = servicePem, chunkBytes = 4_000) {
   const disk = new MemoryDisk();
   const { storage } = await memoryLedger(disk);
   const log = createLedger({
-    chunkBytes: 4_000,
+    chunkBytes,
     retainBytes: Number.POSITIVE_INFINITY,
     nodeCertificate: () => signer.certificatePem,
     serviceCertificate: () => certificate,

@@ -109,12 +109,12 @@ export const DISK_FAULTS: readonly Fault[] = [
     "return true;\n    }\n  }\n\n  discardFrom",
   ]),
   fault("backup hides what it leaves out", "a backup succeeds without the entries whose commit is not noted", [
-    "operate/src/backup/back-up-node",
+    "operate/src/backup/back-up-to",
     "if (leftOut !== undefined) {\n    const what",
     "if (false) {\n    const what",
   ]),
   fault("backup ignores a loss", "a backup succeeds although its node has lost entries", [
-    "operate/src/backup/back-up-node",
+    "operate/src/backup/back-up-to",
     "if (loss !== undefined && lostByNode === undefined && !lacksState)",
     "if (false)",
   ]),

@@ -26,7 +26,7 @@ const CURVES = ["secp384r1", "prime256v1"];
  * @throws {InputError} also `encrypted` if it needs a passphrase, and `wrong-passphrase`.
  */
 export function readPrivateKey(input: Input, purpose: "signing" | "encryption", passphrase?: string): Uint8Array {
-  const key = privateKeyIn(input, passphrase);
+  const key = privateKeyIn(input, passphrase, purpose === "signing" ? "ec" : "rsa");
   const checked = purpose === "signing" ? signingKey(key) : encryptionKey(key);
   return new Uint8Array(checked.export({ format: "der", type: "pkcs8" }));
 }
@@ -77,9 +77,15 @@ export function readTlsIdentity(input: TlsInput): { readonly certificate: string
   return { certificate: [...chain].join(""), privateKey: key.export({ format: "pem", type: "pkcs8" }).toString() };
 }
 
-function privateKeyIn(input: Input, passphrase: string | undefined): KeyObject {
+/** @param type - Chooses among several keys, as in the recovery file of a folder. */
+function privateKeyIn(input: Input, passphrase: string | undefined, type?: "ec" | "rsa"): KeyObject {
   const blocks = readBlocks(input);
-  const [pem, other] = new Set(blocks.filter(({ label }) => PRIVATE_KEY.test(label)).map(pemOf));
+  const all = [...new Set(blocks.filter(({ label }) => PRIVATE_KEY.test(label)).map(pemOf))];
+  const isOfOtherType = (key: string): boolean =>
+    type !== undefined &&
+    (orUndefined(() => createPrivateKey({ key, passphrase: "" }).asymmetricKeyType) ?? type) !== type;
+  const fitting = all.length > 1 ? all.filter((key) => !isOfOtherType(key)) : all;
+  const [pem, other] = fitting.length > 0 ? fitting : all;
   if (pem === undefined) throw wrongKind(blocks, "a private key");
   if (other !== undefined) throw new InputError("ambiguous", "it holds several private keys. Keep only one");
   const isEncrypted = /BEGIN ENCRYPTED|DEK-Info:/.test(pem);

@@ -7,7 +7,7 @@ import { errorCode, errorMessage, formatTxId, type Seqno, type TxId } from "@sea
 import { orderChunks } from "../chunks/chunk-walk.js";
 import { holding, type LedgerFile, type LedgerSource } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
-import { endName, LEDGER_FOLDER, openChunkName, SNAPSHOTS_FOLDER, tailName } from "../names.js";
+import { endName, LEDGER_FOLDER, openChunkName, PREFIX, SNAPSHOTS_FOLDER, tailName } from "../names.js";
 import { committedSnapshots } from "../snapshot/snapshot-file.js";
 import type { Checkpoint, VerifyResult } from "../verify/verification.js";
 import { verifyLedger } from "../verify/verify-ledger.js";
@@ -301,12 +301,10 @@ async function checkPlace(
   const result = await verify(backupContents(place).ledger, snapshots, after, options);
   // The verifier knows a tail by the name of an open chunk.
   const tail = result.ok ? undefined : currentTail(readNames((await place.files()).map(({ name }) => name)));
-  return accepted(
-    !result.ok && tail && result.at.file === openChunkName(tail.first)
-      ? { ...result, at: { ...result.at, file: tail.name } }
-      : result,
-    "the backup is damaged. Remove the file that this names, and run the backup again",
-  );
+  if (result.ok || tail === undefined || result.at.file !== openChunkName(tail.first))
+    return accepted(result, "the backup is damaged. Remove the file that this names, and run the backup again");
+  const advice = `Remove the files that begin with ${LEDGER_FOLDER}${PREFIX.tail}, and run the backup again`;
+  return accepted({ ...result, at: { ...result.at, file: tail.name } }, `the backup is damaged. ${advice}`);
 }
 
 function predict({ files, newFiles, earlier, last }: Run): Copied {

@@ -2,6 +2,7 @@
 import type { LedgerFile } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
 import { LEDGER_FOLDER, PREFIX, SNAPSHOTS_FOLDER } from "../names.js";
+import { withJoinedPieces } from "./pieces.js";
 import type { BackupPlace } from "./place.js";
 
 /** Files by their names, such as `tile/0/017`. `openStore` of `@sealane/operate` opens one. */
@@ -48,7 +49,7 @@ const NAME = /^(ledger\/|snapshots\/)?[a-z]+_[0-9a-z._-]+$/;
 /** The backup in a store. The directory of a node has the same folders. */
 export function backupPlace(store: Pick<FileStore, "list" | "write" | "remove">): BackupPlace {
   return {
-    files: () => store.list(PREFIXES),
+    files: async () => withJoinedPieces(await store.list(PREFIXES)),
     async write(file) {
       if (!NAME.test(file.name))
         throw new LedgerError("bad-file-name", `a backup has no file with the name ${file.name}`);

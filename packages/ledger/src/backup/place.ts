@@ -16,8 +16,8 @@ import {
   LEDGER_FOLDER,
   openChunkName,
   parseCheckpointName,
+  parsePieceName,
   parseSnapshotName,
-  parseTailName,
   SNAPSHOTS_FOLDER,
   type SnapshotName,
 } from "../names.js";
@@ -48,6 +48,8 @@ export interface PlaceNames {
   readonly chunks: readonly Stretch[];
   /** Only the last one counts. Runs that were interrupted may have left others. */
   readonly tails: readonly Stretch[];
+  /** The pieces of tails that no reader needs, or that follow a lost one. */
+  readonly pieces: readonly Stretch[];
   /** Oldest first. */
   readonly snapshots: readonly SnapshotName[];
   /** The seqnos of the checkpoints, oldest first. */
@@ -60,6 +62,7 @@ export interface PlaceNames {
 export function readNames(names: readonly string[]): PlaceNames {
   const chunks: Stretch[] = [];
   const tails: Stretch[] = [];
+  const pieces: Stretch[] = [];
   const snapshots: SnapshotName[] = [];
   const checkpoints: number[] = [];
   const ends: number[] = [];
@@ -74,12 +77,13 @@ export function readNames(names: readonly string[]): PlaceNames {
     const short = name.slice(LEDGER_FOLDER.length);
     const chunk = chunkNamed(short);
     if (chunk?.committed && chunk.last !== undefined) chunks.push({ name, first: chunk.first, last: chunk.last });
-    const tail = parseTailName(short);
-    if (tail !== undefined) tails.push({ name, ...tail });
+    const piece = parsePieceName(name);
+    if (piece !== undefined) (piece.offset === 0 ? tails : pieces).push({ name, first: piece.first, last: piece.last });
   }
   return {
     chunks: chunks.sort((a, b) => a.first - b.first),
     tails: tails.sort((a, b) => a.first - b.first || a.last - b.last),
+    pieces,
     snapshots: snapshots.sort((a, b) => a.seqno - b.seqno),
     checkpoints: checkpoints.sort((a, b) => a - b),
     ends: ends.sort((a, b) => a - b),

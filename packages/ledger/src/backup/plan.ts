@@ -93,6 +93,7 @@ export function planRemoval(place: PlaceNames, snapshotsKept = Number.POSITIVE_I
   const old = place.snapshots.slice(isWhole ? 0 : 1, -snapshotsKept || undefined);
   return [
     ...place.tails.filter(({ name }) => name !== tail?.name).map(({ name }) => name),
+    ...place.pieces.filter(({ last }) => last <= (place.chunks.at(-1)?.last ?? 0)).map(({ name }) => name),
     ...place.checkpoints.slice(1, -1).map(checkpointName), // the first one says whose backup it is
     ...place.ends.slice(0, -1).map(endName),
     ...(Number.isFinite(snapshotsKept) ? old.map(({ name }) => `${SNAPSHOTS_FOLDER}${name}`) : []),

@@ -6,6 +6,7 @@ import type { CryptoSuite } from "@sealane/crypto";
 import { errorCode } from "@sealane/wire";
 import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
+import { SignatureChecker } from "../entry/check-signature.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { LedgerError } from "../errors.js";
 import { CHUNK_HEADER_BYTES } from "../limits.js";
@@ -31,6 +32,11 @@ export interface RestoreOptions {
   readonly suite: CryptoSuite;
   /** The certificate (PEM) that the service had when it was backed up last. */
   readonly serviceCertificate: string;
+  /**
+   * A certificate (PEM) that the service must have had at some time. With the secrets, that shows
+   * whose ledger it is: nobody else can add a recovery whose secret opens the earlier entries.
+   */
+  readonly earlierCertificate?: string | undefined;
   /** Checks the encryption of every entry. */
   readonly secrets: LedgerSecrets;
   /** Ends the copying between two files. */
@@ -167,11 +173,21 @@ async function copyAll(
 
 async function verifyAll(
   { ledger, snapshots }: BackupContents,
-  { suite, secrets, serviceCertificate, dryRun }: RestoreOptions,
+  { suite, secrets, serviceCertificate, earlierCertificate, dryRun }: RestoreOptions,
 ): Promise<readonly string[]> {
   const hasSecrets = dryRun !== true || secrets.list().length > 0;
   const result = await verifyLedger(ledger, { suite, serviceCertificate, snapshots, ...(hasSecrets && { secrets }) });
-  if (result.ok) return result.serviceCertificates;
+  if (result.ok) {
+    const checker = new SignatureChecker(suite);
+    const ids = result.serviceCertificates.map((pem) => checker.keyOf(pem).id);
+    if (earlierCertificate === undefined || ids.includes(checker.keyOf(earlierCertificate).id))
+      return result.serviceCertificates;
+    const what = "the backup cannot be used: its service never had the certificate in the recovery file";
+    throw new LedgerError(
+      "other-service",
+      `${what}. Use the file of this ledger, or give its last service certificate`,
+    );
+  }
   const { at, code, message } = result;
   const advice = [
     ADVICE[code] ?? [],

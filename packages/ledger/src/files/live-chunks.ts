@@ -42,10 +42,13 @@ const systemClock: ReaderClock = {
   after: (delayMs, run) => setTimeout(run, delayMs),
 };
 
-/** Lists the files whose names begin with `ledger_`, the chunks in their order. */
-export async function liveChunks(disk: Disk, directory: string, clock = systemClock): Promise<LedgerFile[]> {
+/**
+ * Lists the files whose names begin with `ledger_`, the chunks in their order.
+ * @param from - Leaves out the chunks that are known to end before this entry.
+ */
+export async function liveChunks(disk: Disk, directory: string, clock = systemClock, from = 0): Promise<LedgerFile[]> {
   for (let listings = 1; ; listings++) {
-    const names = await listNames(disk, directory);
+    const names = (await listNames(disk, directory)).filter((name) => (chunkNamed(name)?.last ?? from) >= from);
     const files = new Map<string, LedgerFile>();
     // The oldest chunk is committed first, and archived first. So in this order no committed chunk
     // follows another kind, and the archived ones leave no gap.

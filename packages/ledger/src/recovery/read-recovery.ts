@@ -4,11 +4,12 @@
  * signed them.
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { type Seqno, seqno, WireError } from "@sealane/wire";
+import { fieldsOf, type Seqno, seqno, WireError } from "@sealane/wire";
 import { entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
 import { holding, type LedgerSource } from "../chunks/ledger-source.js";
 import { decodeEntry } from "../entry/decode-entry.js";
 import { valueIn } from "../entry/order.js";
+import { jsonIn, SERVICE_INFO_TABLE } from "../entry/service-tables.js";
 import { LedgerError } from "../errors.js";
 import { readSnapshot } from "../snapshot/decode-snapshot.js";
 import { committedSnapshots } from "../snapshot/snapshot-file.js";
@@ -46,17 +47,19 @@ export async function readRecovery(
   /** Records that no signature covers yet. A view change may remove them. */
   let unsigned: { at: Seqno; shares: RecoveryShares | undefined; link: HistoricalSecret | undefined }[] = [];
   let shares = earlier?.shares;
+  const services = [...(earlier?.services ?? [])];
   let next = start;
   try {
     for await (const { bytes } of entriesFrom(source, 1)) {
       const { seqno: at, publicMaps, isSignature } = decodeEntry(suite, undefined, bytes);
       const sharesValue = valueIn(publicMaps, RECOVERY_SHARES_TABLE);
       const linkValue = valueIn(publicMaps, HISTORICAL_SECRET_TABLE);
+      services.push(...certificateIn(valueIn(publicMaps, SERVICE_INFO_TABLE)));
       if (sharesValue !== undefined || linkValue !== undefined) {
         const shares = sharesValue && decodeRecoveryShares(sharesValue);
         unsigned.push({ at, shares, link: linkValue && decodeHistoricalSecret(linkValue) });
       }
-      if (unsigned.length + historical.size > RECORDS_MAX)
+      if (unsigned.length + historical.size + services.length > RECORDS_MAX)
         throw new LedgerError("too-large", `the ledger has more than ${RECORDS_MAX} recovery records`);
       next += 1;
       if (!isSignature) continue;
@@ -73,7 +76,7 @@ export async function readRecovery(
   }
   if (shares === undefined || historical.size === 0)
     throw new LedgerError("no-shares", "the ledger has no recovery shares: its members had no encryption keys");
-  return { shares, historical };
+  return { shares, historical, services };
 }
 
 /** Finds the newest records in the snapshot that replaces the entries before `start`. */
@@ -86,7 +89,7 @@ async function recordsBefore(
   if (oldest === undefined) return undefined;
   const values = new Map<string, { readonly at: number; readonly value: Uint8Array }>();
   await readSnapshot(suite, undefined, oldest.file, ({ name }) => {
-    if (name !== RECOVERY_SHARES_TABLE && name !== HISTORICAL_SECRET_TABLE) return undefined;
+    if (![RECOVERY_SHARES_TABLE, HISTORICAL_SECRET_TABLE, SERVICE_INFO_TABLE].includes(name)) return undefined;
     return ({ writtenAt: at, value }) => void values.set(name, { at, value: value.slice() });
   });
   const shares = values.get(RECOVERY_SHARES_TABLE);
@@ -95,5 +98,11 @@ async function recordsBefore(
   return {
     shares: decodeRecoveryShares(shares.value),
     historical: new Map([[seqno(link.at), decodeHistoricalSecret(link.value)]]),
+    services: certificateIn(values.get(SERVICE_INFO_TABLE)?.value),
   };
+}
+
+function certificateIn(serviceInfo: Uint8Array | undefined): string[] {
+  const { cert } = fieldsOf(serviceInfo && jsonIn(serviceInfo));
+  return typeof cert === "string" ? [cert] : [];
 }

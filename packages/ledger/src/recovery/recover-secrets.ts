@@ -17,6 +17,8 @@ export interface RecoveryRecords {
   readonly shares: RecoveryShares;
   /** By the seqno of the record, ascending. The last one belongs to the latest secret. */
   readonly historical: ReadonlyMap<Seqno, HistoricalSecret>;
+  /** The service certificates (PEM) that the entries name, in order. Nothing has verified them. */
+  readonly services?: readonly string[];
 }
 
 export interface RecoveredSecrets {

@@ -13,7 +13,7 @@ import type { BackupSource } from "../backup/back-up.js";
 import { accepted, committedPart } from "../backup/committed-part.js";
 import { entriesFrom } from "../chunks/chunk-walk.js";
 import type { LedgerSource } from "../chunks/ledger-source.js";
-import { decodeEntry } from "../entry/decode-entry.js";
+import { checkEntry, decodeEntry } from "../entry/decode-entry.js";
 import { assert, LedgerError } from "../errors.js";
 import type { Checkpoint, VerifyOptions } from "../verify/verification.js";
 import { verifiedEntries, verifyLedger } from "../verify/verify-ledger.js";
@@ -110,6 +110,25 @@ async function extend(ledger: Committed, place: LogPlace, options: ExtendOptions
     progress: { size, root: base64(tree.root), leaf, ...(verified && { verified }) },
     outgrown: outgrownFolders(oldSize, size),
   };
+}
+
+/**
+ * Writes the tiles of an earlier checkpoint into a place that has lost them.
+ * @throws {WitnessError} `fork` if the ledger does not begin with the entries of that checkpoint.
+ */
+export async function rebuildTiles(
+  ledger: LedgerSource,
+  place: LogPlace,
+  { size, root }: LogCheckpoint,
+  suite: CryptoSuite,
+): Promise<void> {
+  const writer = new TileWriter(place);
+  await writer.append(new Uint8Array(DIGEST_BYTES));
+  for await (const { seqno, bytes } of entriesFrom(ledger, 1)) {
+    if (seqno !== writer.size || seqno >= size) break;
+    await writer.append(checkEntry(suite, bytes).leaf);
+  }
+  if (!equalBytes((await writer.finish()).root, root)) throw fork(size - 1);
 }
 
 /** Continues the largest tree that the place has. */
