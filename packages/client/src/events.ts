@@ -4,7 +4,7 @@ import { EVENTS_PAGE_MAX, isDate, type parseEventsPage } from "@sealane/wire/int
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";
-import { ANY, FLAG, type Known, OF_A_CALL, refuseUnknown } from "./known-options.js";
+import { ANY, FLAG, type Known, OF_A_CALL, refuseUnknown, warnOnce } from "./known-options.js";
 import { requireWithin, warnOfEmptyPrefix } from "./prefix.js";
 import type { AppendedEvent, AppendOptions, EventsOptions } from "./records-client.js";
 import { withQuery } from "./requests.js";
@@ -16,7 +16,7 @@ const FIRST_PAGE_EVENTS = 100;
 const OF_APPEND: Known<AppendOptions> = { prefix: ANY, headers: ANY, ...OF_A_CALL };
 const OF_EVENTS: Known<EventsOptions> = {
   ...{ caller: ANY, prefix: ANY, from: ANY, to: ANY, newestFirst: FLAG, limit: ANY, after: ANY },
-  ...{ signal: ANY, timeoutMs: ANY },
+  ...{ onRestore: ANY, signal: ANY, timeoutMs: ANY },
 };
 
 /** @throws {ClientError} `malformed`. */
@@ -45,6 +45,8 @@ export async function* eventsOf(
   refuseUnknown("events", options, OF_EVENTS);
   const { caller, prefix, from, to, newestFirst, limit = Number.POSITIVE_INFINITY, signal } = options;
   if (!(limit >= 0 && Math.floor(limit) === limit)) throw malformed('"limit" must be a whole number, at least 0');
+  const { onRestore = warnOfRestore } = options;
+  if (typeof onRestore !== "function") throw malformed('"onRestore" must be a function');
   requirePeriod(from, to);
   const asked = {
     ...textsIn({ caller, prefix, after: options.after }),
@@ -54,16 +56,25 @@ export async function* eventsOf(
   let most = Number.isFinite(limit) ? EVENTS_PAGE_MAX : FIRST_PAGE_EVENTS;
   for (let left = limit, { after } = options; left > 0; most = EVENTS_PAGE_MAX) {
     const path = withQuery("/events", { ...asked, after, limit: `${Math.min(left, most)}` });
-    const { events, next } = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
+    const { events, next, restores = [] } = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
     const keys = events.map(({ key }) => key);
     requireWithin(prefix, keys);
-    for (const event of events) {
+    const passTo = (at: number): void => {
+      for (const { index, ...restore } of restores) if (index === at) onRestore(restore);
+    };
+    for (const [index, event] of events.entries()) {
       throwIfAborted(signal);
+      passTo(index);
       yield event;
     }
+    passTo(events.length);
     if (next === null) return;
     [left, after] = [left - events.length, next];
   }
+}
+
+function warnOfRestore({ from, to }: { readonly from: string; readonly to: string }): void {
+  warnOnce(`the ledger was restored, so events from ${from} to ${to} may be missing. "onRestore" shows where`);
 }
 
 /** For `catch`. The node only says that it does not know the path. */

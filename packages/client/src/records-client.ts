@@ -77,6 +77,13 @@ export interface EventsOptions extends Omit<CallOptions, "as"> {
   readonly limit?: number | undefined;
   /** Continues after the event with this key, for the next page of a list. */
   readonly after?: string | undefined;
+  /**
+   * Hears of each restore or recovery in the list, at its place between the events. Events between
+   * its two times (ISO 8601) may be lost. Default: a warning.
+   */
+  readonly onRestore?:
+    | ((restore: { readonly txId: string; readonly from: string; readonly to: string }) => void)
+    | undefined;
 }
 
 export interface AppendedEvent<Value = unknown> {

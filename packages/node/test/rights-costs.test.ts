@@ -25,6 +25,8 @@ const SERVICE_REQUESTS: Requests<keyof typeof SERVICE_ROUTES> = {
   "GET /node/identities": ["/node/identities"],
   "GET /tx/:txId/entry": ["/tx/2.1/entry"],
   "POST /tx": ["/tx", {}],
+  "GET /node/log": ["/node/log"],
+  "POST /node/log": ["/node/log", []],
   "GET /node/maps": ["/node/maps"],
   "GET /node/maps/:map": ["/node/maps/records"],
   "GET /node/maps/:map/history": ["/node/maps/records/history?key=a"],

@@ -207,6 +207,8 @@ async function requestsTo(
     "GET /node/root": { path: "/node/root" },
     "GET /node/identities": { path: "/node/identities" },
     "GET /tx/:txId/entry": { path: `/tx/${committed}/entry` },
+    "GET /node/log": { path: "/node/log" },
+    "POST /node/log": { path: "/node/log", body: [] },
     "GET /node/maps": { path: "/node/maps" },
     // `maps.test.ts` checks private maps.
     "GET /node/maps/:map": { path: "/node/maps/public:a" },

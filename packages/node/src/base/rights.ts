@@ -20,6 +20,8 @@ export type Sender =
   | "recorded"
   /** Anyone whom the application accepts. Its handlers decide. */
   | "user"
+  /** A program that has an embedded ledger open. A node with ports refuses everybody. */
+  | "owner"
   /** A member of the consortium. The signature in the body proves it. */
   | "member"
   /** A node that asks to join, for itself only. TLS proves its key. */
@@ -95,6 +97,9 @@ export const SERVICE_ROUTES = {
   "GET /node/maps/:map": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /node/maps/:map/history": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /node/maps/:map/changes": { sender: "inspector", ways: ["client", "web"], cost: "files" },
+  /** The key, the checkpoint and the time stamps of a folder's log, as its ledger keeps them. */
+  "GET /node/log": { sender: "owner", ways: ["client"], cost: "memory" },
+  "POST /node/log": { sender: "owner", ways: ["client"], cost: "memory" },
   "GET /openapi.json": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /node/quotes": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
   "GET /node/quotes/self": { sender: "anybody", ways: ["client", "web"], cost: "memory" },

@@ -1,4 +1,4 @@
-/** The two tables that an application shares with the log: callers of entries, and formats. */
+/** The tables that an application shares with the log: callers of entries, formats and restores. */
 import { type Codec, json, type MapHandle, map, type Reader, u64, utf8Text } from "@sealane/kv";
 import { shape } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
@@ -27,6 +27,17 @@ export const Formats = shape.object(FORMATS_FIELDS);
 export type Formats = shape.TypeOf<typeof Formats>;
 /** The formats that the service uses from this entry on. Missing in services that use the first. */
 export const serviceFormats = jsonTable("public:sealane.service.formats", u64, Formats);
+
+export const MARK_CHARS = 8;
+const Restore = shape.knownFields({
+  /** The beginning of the new service key's id. The keys of later events end with it. */
+  mark: shape.anyText,
+  /** Writes between these times, in ms since 1970, may be lost. */
+  from: shape.integer(0),
+  to: shape.integer(0),
+});
+/** The restores and recoveries of the service, by the last entry that each has kept. */
+export const restores = jsonTable("sealane.restores", u64, Restore);
 
 /** The formats that the service uses. */
 export function formatsIn(reader: Reader): number {

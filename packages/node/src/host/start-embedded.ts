@@ -43,7 +43,7 @@ const NO_PAIR: EncryptionPair = { publicKey: "", privateKey: new Uint8Array() };
 /** With one of these, `survey` says what the folder is. */
 const OF_A_NODE = /^(embedded\.json|node\.(private\.)?json|ledger$)/;
 
-export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer" | "signal"> {
+export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer" | "signal" | "archives"> {
   /** Default: 32 MiB. */
   readonly cacheBytes?: number | undefined;
   /** With `unknown`, a folder of an application gets a stand-in without endpoints. */
@@ -54,6 +54,8 @@ export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer
   readonly create?: boolean;
   /** Fills a new folder from a backup. */
   readonly restoring?: RestoreService;
+  /** @internal Runs when the folder of a restore is claimed, before it gets its entries. */
+  readonly onRestoring?: () => Promise<void>;
   /** The time of day in ms since 1970, for a test. Default: the machine's clock. */
   readonly clock?: (() => number) | undefined;
   /** It is never backed up and never grows. So it gets no member or RSA key, and syncs nothing. */
@@ -73,7 +75,7 @@ export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
  * `startNode`.
  */
 export async function startEmbeddedNode(options: EmbeddedOptions): Promise<EmbeddedNode> {
-  const { naming, app: given, restoring, create = true, clock, isTemporary = false, ...others } = options;
+  const { naming, app: given, restoring, onRestoring, create = true, clock, isTemporary = false, ...others } = options;
   const rest = { ...others, cacheBytes: options.cacheBytes ?? CACHE_BYTES };
   if (typeof given === "object" && !isOwnApp(given))
     throw new TypeError('"app" must come from `defineApp` of the same copy of Sealane as `open`');
@@ -119,6 +121,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
     const node = await LocalNode.start(setup, openPorts, async (site) => {
       if (held !== undefined && restoring === undefined) return accept(site, await resumeAlone(site, held), before);
       await dataDir.noteEmbedded(appClaim.name);
+      await onRestoring?.();
       // A folder needs either of these only once in its life.
       if (restoring !== undefined)
         return accept(site, await (await import("./start/recover.js")).restore(site, restoring), before);

@@ -339,7 +339,7 @@ export function decoders(world: LoneCore): Target[] {
     text("parseSnapshotName", ["snapshot_61_62.committed"], parseSnapshotName),
     text("parseChunkName", ["ledger_1-60.committed", "ledger_61"], names.parseChunkName),
     text("parseChunkNames", ["ledger_1-60.committed ledger_61"], (list) => names.parseChunkNames(list.split(" "))),
-    text("parseTailName", ["tail_61-70"], names.parseTailName),
+    text("parsePieceName", ["ledger/tail_61-70", "ledger/tail_61-72_4096"], names.parsePieceName),
     text("parseCheckpointName", ["checkpoint_70.json"], names.parseCheckpointName),
     bytes(
       "verifyReceipt",

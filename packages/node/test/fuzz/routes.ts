@@ -51,6 +51,8 @@ const SERVICE_REQUESTS = {
   "GET /node/root": ["/node/root?form=cose"],
   "GET /node/identities": ["/node/identities"],
   "GET /tx/:txId/entry": ["/tx/2.1/entry"],
+  "GET /node/log": ["/node/log?after=key"],
+  "POST /node/log": ["/node/log", [{ name: "key", text: "a" }]],
   "GET /node/maps": ["/node/maps?consistency=serializable"],
   "GET /node/maps/:map": ["/node/maps/records?prefix=s&after64=c2E%3D&limit=3&order=descending&at=2.2"],
   "GET /node/maps/:map/history": ["/node/maps/records/history?key=ship&proof=true&at=2.2"],

@@ -1,7 +1,7 @@
 /** The answers about appended records (docs/spec/node.md §5.12). */
 import { documentParser, type Parser, TxIdText } from "./document.js";
 import { isRecordKey, KEY_CHARS_MAX } from "./names.js";
-import { json, knownFields, list, nullable, oneOf, optional, type TypeOf, text } from "./shape.js";
+import { integer, json, knownFields, list, nullable, oneOf, optional, type TypeOf, text } from "./shape.js";
 
 /** The most events in one answer. */
 export const EVENTS_PAGE_MAX = 1_000;
@@ -10,6 +10,7 @@ const CALLER_CHARS_MAX = Number.MAX_SAFE_INTEGER;
 const TIME_CHARS_MAX = 32;
 
 const Key = text(2 * KEY_CHARS_MAX, isRecordKey, "expected the key of a record");
+const Time = text(TIME_CHARS_MAX);
 
 /** `POST /events`. */
 const AppendAnswer = knownFields({ key: Key, txId: TxIdText, status: oneOf("committed", "pending") });
@@ -22,13 +23,15 @@ const EventsPage = knownFields({
       value: json,
       caller: optional(text(CALLER_CHARS_MAX)),
       isProgramsWord: optional(oneOf(true)),
-      time: text(TIME_CHARS_MAX),
+      time: Time,
       txId: TxIdText,
     }),
     EVENTS_PAGE_MAX,
   ),
   /** The `after` of the next page. Null after the last one. */
   next: nullable(Key),
+  /** Each lies after the first `index` events of this page. */
+  restores: optional(list(knownFields({ txId: TxIdText, from: Time, to: Time, index: integer(0) }), EVENTS_PAGE_MAX)),
 });
 
 export const parseAppendAnswer: Parser<TypeOf<typeof AppendAnswer>> = documentParser(

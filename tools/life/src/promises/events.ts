@@ -1,4 +1,4 @@
-/** Each appended event stays as it was, with its caller, and the numbers of a log have no gap. */
+/** Each event stays as it was, with its caller. Numbers have no gap, and no key returns. */
 import { rejects } from "node:assert";
 import type { AppendedEvent, EventsOptions, RecordsClient } from "@sealane/client";
 import { fromUtf8 } from "@sealane/wire";
@@ -34,7 +34,8 @@ export function events(service: Service): Check {
       Promise.all(PREFIXES.map(async (prefix) => ({ prefix, ...(await client.append(value, { prefix })) })));
     for (const { prefix, key, txId } of await service.ask(node, send, user)) {
       const number = kept().filter((each) => each.prefix === prefix).length + 1;
-      same("the key of an event", key, prefix + `${number}`.padStart(10, "0"));
+      same("the key of an event", key.replace(/-[0-9a-f]{8}$/, ""), prefix + `${number}`.padStart(10, "0"));
+      same("the earlier events with its key", appended.filter(({ event }) => event.key === key).length, 0);
       appended.push({ event: { key, txId, value, caller: user?.id }, prefix, mark: model.mark });
     }
   }
@@ -74,7 +75,7 @@ export function events(service: Service): Check {
 
 async function listed(client: RecordsClient, options: EventsOptions): Promise<AppendedEvent[]> {
   const list: AppendedEvent[] = [];
-  for await (const event of client.events(options)) list.push(event);
+  for await (const event of client.events({ ...options, onRestore() {} })) list.push(event);
   return list;
 }
 

@@ -9,15 +9,17 @@ import { callerParts, EVENTS_PAGE_MAX, isCaller, shape } from "@sealane/wire/int
 import { malformed } from "../../base/errors.js";
 import { isDescending, numberIn } from "../../base/query.js";
 import { openPeriodIn } from "../../base/query-times.js";
-import { type Formats, formatsIn, SINGLE, serviceFormats, takesAnyData } from "../../base/tables.js";
+import { type Formats, formatsIn, restores, SINGLE, serviceFormats, takesAnyData } from "../../base/tables.js";
 import { acceptWith, type Circumstances, type RoutedRequest } from "../accept.js";
 import { everyone, recordedId } from "../callers.js";
 import { describe, type ReadEndpoint, type WriteEndpoint } from "../endpoint.js";
-import { appendEvent, findEvents, logPrefix } from "./event-log.js";
+import { appendEvent, type EventQuestion, findEvents, logPrefix, restoresIn, rowOf } from "./event-log.js";
 import { bodyWith, PAGE_BYTES_MAX, records } from "./stored.js";
 
 /** The first formats in which every primary protects appended records. */
 const FORMATS_WITH_EVENTS = 4;
+/** The first formats in which every primary knows the keys that follow a restore. */
+const FORMATS_WITH_MARKS = 5;
 const PAGE_EVENTS_DEFAULT = 100;
 
 const APPEND = { allow: everyone, body: bodyWith("value", shape.json, {}), numbers: "exact" } as const;
@@ -44,29 +46,55 @@ function list(state: Reader, request: RoutedRequest, circumstances: Circumstance
   const { caller: asked, after } = query;
   if (asked === "") throw malformed('The parameter "caller" is empty. Give a name, or leave it out.');
   const most = numberIn(query, "limit", EVENTS_PAGE_MAX) ?? PAGE_EVENTS_DEFAULT;
-  const question = { prefix: logPrefix(query.prefix), caller: asked, after, reverse: isDescending(query.order) };
-  const events: object[] = [];
+  const order = { after, reverse: isDescending(query.order) };
+  const question = { prefix: logPrefix(query.prefix), caller: asked, ...order, ...openPeriodIn(query) };
+  const [events, passed]: [object[], object[]] = [[], []];
+  const ahead = restoresAhead(state, question);
+  /** Notes the restores that the list passes on its way to this entry. */
+  const passTo = (seqno: number): void => {
+    for (let [next] = ahead; next !== undefined && next.kept < seqno !== order.reverse; [next] = ahead) {
+      const { kept, from, to } = next;
+      const txId = state.map(restores).versionOf(kept);
+      if (txId !== undefined)
+        passed.push({ txId: formatTxId(txId), from: iso(from), to: iso(to), index: events.length });
+      ahead.shift();
+    }
+  };
+  const page = (next: string | null): object => ({ events, next, ...(passed.length > 0 && { restores: passed }) });
   let [count, bytes, last] = [0, 0, ""];
-  for (const found of findEvents(state, circumstances.suite, { ...question, ...openPeriodIn(query) })) {
-    if (count === most || bytes > PAGE_BYTES_MAX) return { events, next: last };
-    const { key, value, caller, timeMs, txId } = found;
+  for (const { key, value, caller, timeMs, txId } of findEvents(state, circumstances.suite, question)) {
+    if (count === most || bytes > PAGE_BYTES_MAX) return page(last);
     [count, bytes, last] = [count + 1, bytes + value.length + key.length + (caller?.length ?? 0), key];
+    passTo(txId.seqno);
     if (asked !== undefined && !isCaller(caller, asked)) continue;
     const who = caller === undefined ? undefined : callerParts(caller);
-    const time = new Date(timeMs).toISOString();
-    events.push({ key, value: records.value.decode(value), time, txId: formatTxId(txId), ...who });
+    events.push({ key, value: records.value.decode(value), time: iso(timeMs), txId: formatTxId(txId), ...who });
   }
-  return { events, next: null };
+  passTo(order.reverse ? 0 : Number.POSITIVE_INFINITY);
+  return page(null);
+}
+
+/** The restores that may have lost events of the period, in the order of the list. */
+function restoresAhead(state: Reader, { since = 0, until = Number.POSITIVE_INFINITY, after, reverse }: EventQuestion) {
+  const all = restoresIn(state).filter(({ from, to }) => since <= to && from < until);
+  const at = after === undefined || all.length === 0 ? undefined : rowOf(state, after).txId.seqno;
+  const ahead = all.filter(({ kept }) => at === undefined || kept < at === reverse);
+  return reverse ? ahead.reverse() : ahead;
+}
+
+function iso(timeMs: number): string {
+  return new Date(timeMs).toISOString();
 }
 
 /** A node of release 0.4.0 would let anybody change an event, if it became the primary. */
 function requireFormats(tx: Transaction, newest: Formats | undefined): void {
   const formats = formatsIn(tx);
-  if (formats >= FORMATS_WITH_EVENTS) return;
+  const needed = tx.size(restores.name) === 0 ? FORMATS_WITH_EVENTS : FORMATS_WITH_MARKS;
+  if (formats >= needed) return;
   if (newest === undefined || !takesAnyData(tx))
     throw malformed(
-      `This service uses formats ${formats}, which have no appended records. Upgrade all nodes, and send this ` +
-        `again when \`sealane status\` shows formats ${FORMATS_WITH_EVENTS}.`,
+      `This service uses formats ${formats}, which have no appended records${needed === FORMATS_WITH_MARKS ? " after a restore" : ""}. ` +
+        `Upgrade all nodes, and send this again when \`sealane status\` shows formats ${needed}.`,
     );
   tx.map(serviceFormats).put(SINGLE, newest);
 }

@@ -7,8 +7,12 @@
  *
  *     place     time in ms: u48 BE | the number among all events: u32 BE
  *     scope     the first 16 bytes of SHA-256 of the JSON [prefix, caller or null]
- *     EVENTS    prefix | 0 | the number in its log: u32 BE   ->   place | the recorded caller
+ *     EVENTS    prefix | 0 | the number in its log: u32 BE   ->   place | the recorded caller | 0 | mark
  *     INDEX     scope | place                                ->   the key of the record
+ *
+ * A restore can lose events, and their numbers then return. Their keys must not, because programs
+ * store them. So each later key ends with the mark of the restore, as in `0000000002-3fa94c1e`.
+ * Before the first restore, a row has neither the mark nor the zero before it.
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Reader, Transaction } from "@sealane/kv";
@@ -16,6 +20,7 @@ import { concatBytes, fromUtf8, type TxId, utf8 } from "@sealane/wire";
 import { isName, KEY_CHARS_MAX } from "@sealane/wire/api";
 import { callerParts } from "@sealane/wire/internal";
 import { conflict, malformed, RequestError } from "../../base/errors.js";
+import { MARK_CHARS, restores } from "../../base/tables.js";
 import { encodedValue, records } from "./stored.js";
 
 const EVENTS = "sealane.events";
@@ -23,7 +28,7 @@ const INDEX = "sealane.events.index";
 
 /** A map has at most 2^31 keys. With leading zeros, keys have the order of their numbers. */
 const DIGITS = 10;
-const NUMBERED = new RegExp(`^(|.*/)(\\d{${DIGITS}})$`);
+const NUMBERED = new RegExp(`^(|.*/)(\\d{${DIGITS}})(?:-([0-9a-f]{${MARK_CHARS}}))?$`);
 const NUMBER_MAX = 2 ** 32 - 1;
 const PREFIX_CHARS_MAX = KEY_CHARS_MAX - DIGITS;
 /** Each part of a prefix costs each of its events two keys in the index. */
@@ -81,7 +86,12 @@ export function logPrefix(text = ""): string {
 export function appendEvent(tx: Transaction, suite: Hash, { prefix, value, caller, timeMs }: NewEvent): string {
   const log = logOf(prefix);
   const number = lastNumber(tx, EVENTS, log) + 1;
-  const key = prefix + `${number}`.padStart(DIGITS, "0");
+  const mark = restoresIn(tx).at(-1)?.mark;
+  const key = prefix + `${number}`.padStart(DIGITS, "0") + (mark === undefined ? "" : `-${mark}`);
+  if (mark !== undefined && !isName(key, KEY_CHARS_MAX))
+    throw malformed(
+      `After a restore, the prefix of a log has at most ${PREFIX_CHARS_MAX - MARK_CHARS - 1} characters.`,
+    );
   const keyBytes = utf8(key);
   if (tx.has(records.name, keyBytes))
     throw conflict(`The next key of this log is ${key}, but a record has it. Remove that, or use another prefix.`);
@@ -89,7 +99,8 @@ export function appendEvent(tx: Transaction, suite: Hash, { prefix, value, calle
 
   const all = scopeOf(suite, "", undefined);
   const place = concatBytes(bigEndian(timeMs, TIME_BYTES), bigEndian(lastNumber(tx, INDEX, all) + 1, NUMBER_BYTES));
-  tx.put(EVENTS, concatBytes(log, bigEndian(number, NUMBER_BYTES)), concatBytes(place, utf8(caller ?? "")));
+  const rest = (caller ?? "") + (mark === undefined ? "" : `\0${mark}`);
+  tx.put(EVENTS, concatBytes(log, bigEndian(number, NUMBER_BYTES)), concatBytes(place, utf8(rest)));
   const prefixes = Array.from(prefix.matchAll(/\//g), ({ index }) => prefix.slice(0, index + 1));
   const scopes = [all, ...prefixes.map((each) => scopeOf(suite, each, undefined))];
   if (caller !== undefined) scopes.push(...["", ...prefixes].map((each) => scopeOf(suite, each, caller)));
@@ -103,13 +114,13 @@ export function appendEvent(tx: Transaction, suite: Hash, { prefix, value, calle
  * is no `conflict`, because a loop of compare-and-set would repeat that for ever.
  */
 export function assertChangeable(state: Reader, key: string): void {
-  const [, prefix] = NUMBERED.exec(key) ?? [];
+  const [, prefix, digits = "", mark] = NUMBERED.exec(key) ?? [];
   if (prefix === undefined || lastNumber(state, EVENTS, logOf(prefix)) === 0) return;
-  const id = idOf(key);
-  if (id !== undefined && state.has(EVENTS, id))
+  if (storedRow(state, key) !== undefined)
     throw new RequestError("forbidden", `The record ${key} was appended, so it never changes. Append a correction.`);
   // A time in seconds has ten digits too, and no log is likely to count that far.
-  if (key.at(-DIGITS) === "0" && !state.map(records).has(key))
+  const isKept = digits.startsWith("0") && (mark === undefined || restoresIn(state).some((each) => each.mark === mark));
+  if (isKept && !state.map(records).has(key))
     throw new RequestError("forbidden", `The key ${key} is kept for an appended record. Choose another key.`);
 }
 
@@ -138,14 +149,34 @@ export function* findEvents(state: Reader, suite: Hash, question: EventQuestion)
   }
 }
 
-function rowOf(state: Reader, key: string) {
+/** The oldest comes first. */
+export function restoresIn(state: Reader) {
+  if (state.size(restores.name) === 0) return [];
+  const all = [...state.map(restores).entries()].map(([kept, restore]) => ({ kept, ...restore }));
+  return all.sort((a, b) => a.kept - b.kept);
+}
+
+/** @throws RequestError `not-found`. */
+export function rowOf(state: Reader, key: string) {
+  const { id, row, caller } = storedRow(state, key) ?? {};
+  const txId = id && state.versionOf(EVENTS, id);
+  if (row === undefined || txId === undefined) {
+    const why = state.size(restores.name) === 0 ? "" : " A restore may have lost it.";
+    throw new RequestError("not-found", `No event has the key that "after" names.${why} Begin the list again.`);
+  }
+  return { place: row.slice(0, PLACE_BYTES), timeMs: numberOf(row.slice(0, TIME_BYTES)), caller, txId };
+}
+
+/** Undefined unless an event has exactly this key. */
+function storedRow(state: Reader, key: string) {
   const id = idOf(key);
   const row = id && state.get(EVENTS, id);
-  const txId = id && state.versionOf(EVENTS, id);
-  if (row === undefined || txId === undefined)
-    throw new RequestError("not-found", 'No event has the key that "after" names. Begin the list again.');
-  const caller = fromUtf8(row.slice(PLACE_BYTES)) || undefined;
-  return { place: row.slice(0, PLACE_BYTES), timeMs: numberOf(row.slice(0, TIME_BYTES)), caller, txId };
+  if (row === undefined) return undefined;
+  const rest = fromUtf8(row.slice(PLACE_BYTES));
+  const [, , , mark] = NUMBERED.exec(key) ?? [];
+  const hasMark = rest.at(-MARK_CHARS - 1) === "\0";
+  if (mark !== (hasMark ? rest.slice(-MARK_CHARS) : undefined)) return undefined;
+  return { id, row, caller: (hasMark ? rest.slice(0, -MARK_CHARS - 1) : rest) || undefined };
 }
 
 /** The key in `EVENTS`. Undefined if no event can have this key. */

@@ -192,6 +192,8 @@ export class Dispatch implements Feature {
     const { route, input, path } = this.#route(request, from);
     const requireRight = (): void => {
       if (route.right.sender === "inspector") this.#requireInspector(input, path, nowMs);
+      if (route.right.sender === "owner" && config.isEmbedded !== true)
+        throw new RequestError("forbidden", "Only a program that has opened a folder may ask this.");
     };
     requireRight();
     if (route.type === "read") refuseBody(input.body); // now, because a read that waits would keep it

@@ -30,7 +30,7 @@ export interface Release {
  * 4. The same, and records may be appended. No primary changes or removes such a record.
  *    Statements may name the codecs of a map's keys. Nodes refuse version 2 of the channel.
  * 5. The same, and entries and snapshots have version 2 of the sealing. A node tells the primary
- *    of its gap.
+ *    of its gap. After a restore, the keys of events end with its mark.
  */
 export const FORMATS_NEWEST = 5;
 /** The first formats in which the ledger records migrations. */

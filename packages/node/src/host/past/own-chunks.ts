@@ -2,7 +2,14 @@
 import { basename, join } from "node:path";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
 import { ledgerFile, readArchiveNote, unlessMissing } from "@sealane/ledger/files";
-import { aroundBadSectors, type CopyFile, type EntrySource, fileCopies, isRefusal } from "@sealane/ledger/internal";
+import {
+  aroundBadSectors,
+  type CopyFile,
+  type EntrySource,
+  fileCopies,
+  isRefusal,
+  withJoinedPieces,
+} from "@sealane/ledger/internal";
 import { type ChunkName, chunkNamed, LEDGER_FOLDER, PREFIX } from "@sealane/ledger/names/internal";
 import type { DataDir } from "../directory/data-dir.js";
 import { type ArchiveStore, storeOf } from "../past/archive.js";
@@ -81,7 +88,7 @@ export class OwnChunks {
     return fileCopies(store.location, async () => {
       const files = await this.#patience.run(() => store.list(ARCHIVED));
       if (files.length === 0) throw new LedgerError("not-found", "it has no ledger files");
-      return files.map(copy);
+      return withJoinedPieces(files).map(copy);
     });
   }
 }

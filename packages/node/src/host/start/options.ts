@@ -98,6 +98,8 @@ export interface RestoreService {
   readonly plan: RestorePlan;
   /** The certificate that the service had when it was backed up last, PEM. */
   readonly serviceCertificate: string;
+  /** If `serviceCertificate` comes from the backup itself: one that the service must have had. */
+  readonly earlierCertificate?: string | undefined;
   /**
    * Members recover them from the backup with their shares (`recoverSecrets`). An attested node
    * takes an empty list, and then waits until members give it their shares.

@@ -58,6 +58,7 @@ export async function restore(site: Site, service: RestoreService, shown?: Shown
   const services = await restoreLedger(backup, dataDir.asBackup, plan, {
     suite: settings.suite,
     serviceCertificate: readService(settings.suite, service.serviceCertificate).certificate,
+    earlierCertificate: service.earlierCertificate,
     secrets: new LedgerSecrets(ledgerSecrets),
     signal,
     replacesCopies: true,

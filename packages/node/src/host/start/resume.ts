@@ -47,6 +47,8 @@ function hasVanished(error: unknown): boolean {
 
 async function isAloneWithBackup({ settings, dataDir }: Site): Promise<boolean> {
   if ((settings.archives?.length ?? 0) === 0 || dataDir.attestation !== undefined) return false;
+  // `open` has compared a folder with its backup, and must not wait for a store that is away.
+  if (settings.isEmbedded === true) return false;
   // The start says what is wrong with a record that cannot be read.
   return (await dataDir.findHardState().catch(() => undefined))?.hasPeers === false;
 }

@@ -50,7 +50,8 @@ export function governance(parts: NodeParts): Feature {
         if (start.type === "new") log.append(genesisOf(config, start, log.store, admit), nowMs);
         // A recovery begins a new chunk, and a new secret (docs/spec/ledger.md §11.3).
         if (start.type !== "recover") return;
-        log.append(recoveryOf(config, log.store, log.beginSecret(), admit), nowMs, undefined, FLAG_CHUNK_ENDS_BEFORE);
+        const recovery = recoveryOf(config, log.store, log.beginSecret(), admit, parts.machine.agreedTime(nowMs));
+        log.append(recovery, nowMs, undefined, FLAG_CHUNK_ENDS_BEFORE);
       },
     },
   };

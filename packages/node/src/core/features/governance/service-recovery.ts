@@ -8,9 +8,10 @@
 import { endorseService, parseCertificate, pemDecode, pemEncode, spkiHash } from "@sealane/crypto";
 import type { Store } from "@sealane/kv";
 import type { LedgerSecret } from "@sealane/ledger";
+import { lastTime } from "@sealane/ledger/append";
 import type { WriteSet } from "@sealane/wire";
 import { FaultError } from "../../../base/errors.js";
-import { SINGLE } from "../../../base/tables.js";
+import { MARK_CHARS, restores, SINGLE } from "../../../base/tables.js";
 import type { CoreConfig } from "../../config.js";
 import type { JoinerCheck } from "../../feature.js";
 import { ALWAYS } from "../../state/identity.js";
@@ -24,6 +25,7 @@ import { replaceServiceCertificate } from "./tables.js";
 /**
  * The first transaction of a recovered service. It records the new identity and the previous one,
  * removes all nodes but this one, and contains the members' shares of the new ledger secret.
+ * @param timeMs - The time that a new entry gets, unless the last entry has a later one.
  * @throws FaultError `nothing-to-recover`.
  */
 export function recoveryOf(
@@ -31,6 +33,7 @@ export function recoveryOf(
   store: Store,
   secrets: { readonly previous: LedgerSecret; readonly current: LedgerSecret },
   admit: JoinerCheck,
+  timeMs: number,
 ): WriteSet {
   const { id, suite, service, start } = config;
   const tx = store.begin();
@@ -59,5 +62,9 @@ export function recoveryOf(
   if (config.encryption !== undefined)
     writeShares(tx, suite, config.encryption.wrapping, secrets.current, secrets.previous);
   tx.map(formerServices).put(formerId, { until: store.lastSeqno, cert: pemEncode("CERTIFICATE", endorsed) });
+  // Two restores of one backup have the same entries, but never the same key.
+  const mark = spkiHash(suite, parseCertificate(suite, service.certificate).publicKey.spki).slice(0, MARK_CHARS);
+  const from = lastTime(tx) ?? 0;
+  tx.map(restores).put(store.lastSeqno, { mark, from, to: Math.max(from, Math.floor(timeMs)) });
   return tx.writeSet();
 }
