@@ -50,14 +50,15 @@ RECOVERIES_MAP = "public:sealane.service.former"
 FACT_NAMES = """map key prefix log table since until at change changes keys events txId origin size root standing
 issuedAt viewer keyCodecs decoded"""
 ROW_NAMES = "time txId caller user key value decoded number state event"
-OTHER_KEY = "another key has signed it. If the service has changed its key, add --with"
+OTHER_KEY = ("another key has signed it. A restore gives a ledger a new certificate, so add those of other times with "
+             "more --service-cert. If members have changed the key of a service, add --with")
 USERS_MAP = "public:sealane.gov.users"
 # An auditor's file begins with the page that a browser runs. These are the SHA-256 of the true ones.
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "64914a1943839c674aa5c5a90e515f4a5a8fbb2d116b8630abdfbbe179ff8d28",  # this release
+    "81d69fac41a9c100c7dd83f1bd4e63b940342e7304df64ebe14a605a3b803266",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -531,15 +532,21 @@ def check_json_receipt(given, trust):
 
 
 class Trust:
-    """What the reader has brought: the current key, and what that key has signed (L 9.6)."""
+    """What the reader has brought: the keys that they trust, and what those have signed (L 9.6)."""
 
-    def __init__(self, keys):
-        self.keys = {id_of(key): key for key in keys}
+    def __init__(self, files):
+        self.keys, self.names = {}, {}
+        for name, keys in files.items():
+            for number, key in enumerate(keys, 1):
+                self.keys[id_of(key)] = key
+                self.names.setdefault(id_of(key), name if len(keys) == 1 else f"number {number} of {len(keys)} in {name}")
         self.confirmed_roots = None
         self.former = None
+        self.signer = None
 
     def current_key(self, key_id):
         need(key_id in self.keys, OTHER_KEY)
+        self.signer = key_id
         return self.keys[key_id]
 
     def add_consistency_receipt(self, data):
@@ -560,6 +567,12 @@ class Trust:
         need(all(id_of(each.key) == each.id for each in found.former if each.key), "a key has another id")
         self.former = found.former
 
+    def used(self):
+        """Says which of the reader's certificates the file rests on."""
+        if len(self.keys) == 1:
+            return {"fingerprint": next(iter(self.keys))}
+        return {"fingerprint": self.signer, "certificate": self.names.get(self.signer)}
+
     def known_keys(self):
         return [*self.keys.values(), *(each.key for each in self.former or [] if each.key)]
 
@@ -568,6 +581,7 @@ class Trust:
         is_confirmed = self.confirmed_roots is not None
         need(not is_confirmed or root in self.confirmed_roots, "the consistency receipt is for another root")
         is_endorsed = any(each in self.keys for each in signers)
+        self.signer = next((each for each in reversed(signers) if each in self.keys), self.signer)
         if is_endorsed and len(signers) == 1:
             return "current"
         if is_confirmed:
@@ -2156,7 +2170,10 @@ def trust_of(options):
         else:
             trust.add_identities(parse_json(given))
 
-    trust = options.service_cert and Trust(read_option(options.service_cert, "a certificate", read_service_keys))
+    files = {name: read_option(name, "a certificate", read_service_keys) for name in options.service_cert or []}
+    trust = Trust(files) if files else None
+    if options.references and trust and len(trust.keys) > 1:
+        raise WrongOptions("--with needs the current certificate alone")
     for name in options.references:
         read_option(name, "a consistency receipt or a chain of identities of this service", add)
     return trust
@@ -2188,7 +2205,7 @@ def verdict_of(options, on_row):
     accepted = [each for each in getattr(facts, "recoveries", []) if recovery_name(each) in options.accept_recovery]
     limits = limits_of(facts, asked, accepted)
     return {"ok": not limits, "result": "limited" if limits else "proven", "level": facts.level, "kind": facts.kind,
-            **shown(facts, FACT_NAMES), **({"fingerprint": " ".join(trust.keys)} if trust else {}),
+            **shown(facts, FACT_NAMES), **(trust.used() if trust else {}),
             "title": title_of(facts, limits, accepted), "limits": limits,
             "notes": [*map(recovery_text, accepted), *notes_of(facts, policy)]}
 
@@ -2213,8 +2230,8 @@ def read_service_keys(data):
     given = re.sub(r"\\+[rn]", "", data.decode(encoding_of(data), "replace"))
     pems = re.findall("BEGIN CERTIFICATE-----(.*?)-----END", given, re.S)
     certificates = map(x509.load_der_x509_certificate, [base64.b64decode(pem) for pem in pems] or [data])
-    keys = {key_of(each) for each in certificates if is_authority(each)}
-    need(len(keys) == 1, f"it holds {len(keys)} authorities. Use the file service.pem of a node")
+    keys = [key_of(each) for each in certificates if is_authority(each)]
+    need(keys, "it holds no authority. Use the file service.pem of a node")
     return keys
 
 
@@ -2308,7 +2325,8 @@ def typed_level(given):
 
 # Each flag has the name of its value, the function that reads it, and two texts for --help.
 FLAGS = {
-    "--service-cert": ("service_cert", typed_path, "FILE", "the certificate of the service that you trust"),
+    "--service-cert": ("service_cert", lambda name: [typed_path(name)], "FILE",
+                       "the certificates of the service that you trust; you may repeat it"),
     "--policy": ("policy", typed_path, "FILE", "demand that these witnesses have signed the checkpoint in the file"),
     "--with": ("references", lambda name: [name], "FILE",
                "a consistency receipt or a chain of identities, for a file of a former key"),

@@ -12,6 +12,7 @@ import {
   type PublicKey,
   parseCertificate,
   pemDecode,
+  spkiHash,
 } from "@sealane/crypto";
 import {
   readPrivateKey as decodePrivateKey,
@@ -22,7 +23,7 @@ import {
   readTlsIdentity,
   shownPath,
 } from "@sealane/crypto/files";
-import { decodeText, InputError } from "@sealane/crypto/input";
+import { decodeText, InputError, readCertificates } from "@sealane/crypto/input";
 import { nativeSuite } from "@sealane/crypto/native";
 import { errorMessage } from "@sealane/wire";
 import { CliError } from "./cli-error.js";
@@ -88,6 +89,27 @@ export function readCertificate(suite: CryptoSuite, path: Input, what: string): 
 /** @returns the service certificate in strict PEM. */
 export async function readServicePem(path: Input): Promise<string> {
   return (await readCertificate(nativeSuite, path, "the service certificate")).pem;
+}
+
+/** Reads all certificates of services in a file, such as those from before and after a restore. */
+export function readServicePems(path: string): Promise<string[]> {
+  return readInput(path, "the service certificate", (bytes) => {
+    const each = readCertificates(bytes).filter((der) => isAuthority(der));
+    return each.length > 1 ? each.map(readServiceCertificate) : [readServiceCertificate(bytes)];
+  });
+}
+
+function isAuthority(der: Uint8Array): boolean {
+  try {
+    return parseCertificate(nativeSuite, der).isCa;
+  } catch {
+    return false; // It is not from a service.
+  }
+}
+
+/** The fingerprint of a service: the SHA-256 of the key in its certificate (PEM), in hex. */
+export function idOf(certificate: string): string {
+  return spkiHash(nativeSuite, parseCertificate(nativeSuite, pemDecode("CERTIFICATE", certificate)).publicKey.spki);
 }
 
 /** Reads a member's certificate or public key. Returns it in strict PEM, and the key in it. */

@@ -6,6 +6,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { connect } from "@sealane/client";
+import { openTemporary } from "@sealane/embedded";
 import { json, map, utf8Text } from "@sealane/kv";
 import { apiKey, defineApp, role, write } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
@@ -133,5 +134,22 @@ test("people browse invoices, and get a report", { timeout: 300_000 }, async () 
   ]);
   expect((await csv()).at(-1).slice(1, -1)).toEqual(["ada", "2026-002", "submitted", "Altair Paper", "57"]);
   await picture("report", { fullPage: true });
+
+  // After a restore, a reader has several certificates, in one file or in several.
+  const other = await openTemporary();
+  await other.close();
+  await writeFile(at("other.pem"), other.serviceCertificate);
+  await writeFile(at("both.pem"), other.serviceCertificate + cluster.serviceCertificate);
+  const choose = (...names) => page.locator("input#certificate").setInputFiles(names.map((name) => at(name)));
+  await choose("other.pem");
+  await page.locator("#verdict.bad", { hasText: "choose all that you have got" }).waitFor();
+  for (const [names, signer] of [
+    [["other.pem", "service.pem"], "certificate service.pem signed"],
+    [["both.pem"], "certificate number 2 of 2 in both.pem signed"],
+  ]) {
+    await choose(...names);
+    await page.locator("#signer", { hasText: signer }).waitFor({ state: "attached" });
+    await page.locator("#verdict.good").waitFor();
+  }
   expect(errors).toEqual([]);
 });

@@ -276,5 +276,5 @@ test("the restore that the message of a hole names succeeds", async () => {
   const keys = ["--secrets", join(root, "1.json"), "--service-cert", at("node/service.pem")];
   const restore = ["restore", at("node"), "--data-dir", at("new"), "--embedded", ...keys];
   const [, last] = /ledger_\d+ is damaged.* restore up to (\d+\.\d+)/.exec((await command(restore)).err);
-  expect(await ok(...restore, "--to", last)).toContain(`the service will have everything up to ${last}`);
+  expect(await ok(...restore, "--to", last)).toContain(`the folder will have everything up to ${last}`);
 });

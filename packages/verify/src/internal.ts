@@ -25,6 +25,16 @@ export { mishapOf } from "./kinds.js";
 export { unansweredOf } from "./level.js";
 export { formatWithCodecs } from "./proof/document.js";
 export { openRecoveries } from "./proof/open-recoveries.js";
+export { readServices } from "./receipt/as-given.js";
 export { refusedFor } from "./refusal.js";
 export { type ChosenTimestamps, chooseTimestamps } from "./timestamp/choose.js";
-export { inheritTimestamps, isTimestampDue, keepTimestamps, loggedTimestamps } from "./timestamp/stamp-log.js";
+export {
+  inheritTimestamps,
+  isTimestampDue,
+  keepTimestamps,
+  type Logged,
+  loggedTimestamps,
+  putTimestampsBack,
+  readStampFiles,
+  type StampFiles,
+} from "./timestamp/stamp-log.js";

@@ -19,7 +19,8 @@ import type { LogSource } from "./witness/tiles.js";
 export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
   /**
    * The current certificate of the service in PEM or DER, or only its public key. Get it from a
-   * source that you trust, because every verdict rests on it. Only a checkpoint needs none.
+   * source that you trust, because every verdict rests on it. Only a checkpoint needs none. A text
+   * may have several, such as those from before and after a restore. `facts.serviceId` names one.
    */
   readonly serviceCertificate?: string | Uint8Array | undefined;
   /** The kinds of file that you expect. Default: all. */

@@ -33,7 +33,11 @@ export function addVerify(program: Command, io: Io): void {
     ],
   })
     .argument("<file>", "a proof, a receipt, an auditor's file or a checkpoint")
-    .addOption(serviceCertOption("the current certificate of the service (PEM); a checkpoint needs none"))
+    .addOption(
+      serviceCertOption(
+        "the certificates of the service that you trust (PEM); you may repeat it; a checkpoint needs none",
+      ),
+    )
     .addOption(new Option("--level <level>", "demand at least this level").choices(DEMANDS))
     .option(
       "--key <key>",
@@ -71,6 +75,9 @@ export function addVerify(program: Command, io: Io): void {
 }
 
 export function addCheckOptions(command: Command): Command {
+  command.on("option:service-cert", (path: string) =>
+    command.setOptionValue("serviceCerts", [...(command.getOptionValue("serviceCerts") ?? []), path]),
+  );
   command
     .option("--file <file>", "check that this is the file that `sealane proof file` has recorded")
     .option("--list", "also print each change or value in an auditor's file")

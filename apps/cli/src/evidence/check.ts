@@ -1,5 +1,4 @@
 /** Gives a file to the verifier, with the current certificate and with what `--with` names. */
-import { spkiHash } from "@sealane/crypto";
 import {
   anchoredPart,
   ContradictionError,
@@ -16,12 +15,16 @@ import {
 import { refusedFor } from "@sealane/verify/internal";
 import { anchorOf, isOtherSigner, visibleText } from "@sealane/verify/parts";
 import { formatTxId, type TxId } from "@sealane/wire";
-import { nativeSuite, readCertificate } from "../inputs.js";
+import { usageError } from "../cli-error.js";
+import { idOf, nativeSuite, readServicePems } from "../inputs.js";
 import type { EvidenceFile } from "./evidence-file.js";
 import type { WithFlags } from "./key-history.js";
 import { Refusal } from "./refusal.js";
 
-export type CheckFlags = WithFlags | { readonly serviceCert?: string; readonly with?: undefined };
+export type CheckFlags = (WithFlags | { readonly serviceCert?: string; readonly with?: undefined }) & {
+  /** All files of `--service-cert`, if it was given several times. */
+  readonly serviceCerts?: readonly string[] | undefined;
+};
 
 export interface Checked<K extends Kind> {
   readonly verdict: Valid<K>;
@@ -29,6 +32,13 @@ export interface Checked<K extends Kind> {
   readonly options: VerifyOptions<K>;
   /** The SHA-256 of the key in the certificate, in hex. A checkpoint needs no certificate. */
   readonly fingerprint: string | undefined;
+  /** Says which of several certificates that is. */
+  readonly signer: string | undefined;
+}
+
+interface Trusted {
+  readonly pem: string;
+  readonly name: string;
 }
 
 /** @throws {Refusal} unless the file is valid, {ClientError} if the node of `--with` fails. */
@@ -37,24 +47,26 @@ export async function checkFile<K extends Kind>(
   flags: CheckFlags,
   demands: Omit<VerifyOptions<K>, "serviceCertificate">,
 ): Promise<Checked<K>> {
-  const { serviceCert } = flags;
-  const given =
-    serviceCert === undefined ? undefined : await readCertificate(nativeSuite, serviceCert, "the service certificate");
-  const fingerprint = given && spkiHash(nativeSuite, given.certificate.publicKey.spki);
-  const trust = { crypto: suiteCrypto(nativeSuite), serviceCertificate: given?.pem };
+  const all = await readTrusted(flags.serviceCerts ?? (flags.serviceCert === undefined ? [] : [flags.serviceCert]));
+  if (flags.with !== undefined && all.length > 1)
+    throw usageError("--with needs the current certificate alone. Leave the others out, or leave --with out");
+  const crypto = suiteCrypto(nativeSuite);
   let refused: Invalid | undefined;
-  async function check(history: KeyHistory): Promise<Checked<K>> {
-    const options = { now: Date.now(), ...demands, ...history, ...trust };
+  /** A wrong certificate shows on the first page of a file, so trying each one costs little. */
+  async function check(history: KeyHistory, [given, ...others] = all): Promise<Checked<K>> {
+    const options = { now: Date.now(), ...demands, ...history, crypto, serviceCertificate: given?.pem };
     const verdict = await verify(file.content(), options);
-    if (verdict.error === undefined) return { verdict, options, fingerprint };
+    const signer = all.length > 1 ? given?.name : undefined;
+    if (verdict.error === undefined) return { verdict, options, fingerprint: given && idOf(given.pem), signer };
+    if (others.length > 0 && isOtherSigner(verdict.error)) return check(history, others);
     refused = verdict;
     throw verdict.error;
   }
   try {
     if (flags.with === undefined) return await check({});
-    if (given === undefined) throw new TypeError("--with is only for files that need a certificate");
+    if (all[0] === undefined) throw new TypeError("--with is only for files that need a certificate");
     const { checkWith } = await import("./key-history.js");
-    return await checkWith(file, flags, { ...trust, serviceCertificate: given.pem, claims: demands.claims }, check);
+    return await checkWith(file, flags, { crypto, serviceCertificate: all[0].pem, claims: demands.claims }, check);
   } catch (cause) {
     if (!(cause instanceof ReceiptError || cause instanceof ContradictionError || cause instanceof WitnessError))
       throw cause;
@@ -62,6 +74,19 @@ export async function checkFile<K extends Kind>(
     const verdict = refused?.error === cause ? refused : refusedFor(file.kind, cause);
     throw new Refusal(visibleText(refusalText(file, verdict, demands) + advice), verdict);
   }
+}
+
+/** @returns one certificate for each key. */
+async function readTrusted(paths: readonly string[]): Promise<Trusted[]> {
+  const byId = new Map<string, Trusted>();
+  for (const path of paths) {
+    const pems = await readServicePems(path);
+    for (const [index, pem] of pems.entries()) {
+      const name = pems.length === 1 ? path : `number ${index + 1} of ${pems.length} in ${path}`;
+      if (!byId.has(idOf(pem))) byId.set(idOf(pem), { pem, name });
+    }
+  }
+  return [...byId.values()];
 }
 
 /** @param rootTxId - That of a proof. A receipt names its transaction itself. */
@@ -100,5 +125,6 @@ async function adviceForOldKey(file: EvidenceFile): Promise<string> {
   if (file.kind === "witness-proof") return ". If the service had another key then, give the certificate of that time";
   const anchor = await anchoredPart(file.content()).then(anchorOf, () => undefined);
   if (anchor === undefined && file.kind !== "receipt") return "";
-  return `. If the service had another key then, ${howToConfirm(anchor?.rootTxId)}`;
+  const ofRestore = "A restore gives a ledger a new certificate, so add those of other times with more --service-cert";
+  return `. ${ofRestore}. If members have changed the key of a service, ${howToConfirm(anchor?.rootTxId)}`;
 }

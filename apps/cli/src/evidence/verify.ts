@@ -21,11 +21,11 @@ export async function verifyFile(io: Io, path: string, flags: JudgeFlags): Promi
     throw error;
   }
   const file = await openEvidence(path, KIND_NAMES.proof).catch(refuse);
-  const { verdict, options, fingerprint } = await judgeFile(io, file, flags).catch(refuse);
+  const { verdict, options, fingerprint, signer } = await judgeFile(io, file, flags).catch(refuse);
   const { result, kind, level, title } = verdict;
   const witnessed = verdict.witnessed && renderWitnessed(verdict.witnessed);
   if (flags.json === true) {
-    const head = { ok: result === "proven", result, kind, level, title, fingerprint };
+    const head = { ok: result === "proven", result, kind, level, title, fingerprint, certificate: signer };
     await printJson({
       ...head,
       ...factsJson(verdict),
@@ -35,7 +35,8 @@ export async function verifyFile(io: Io, path: string, flags: JudgeFlags): Promi
     });
   } else {
     const own = fingerprint === undefined ? [] : [{ label: "Fingerprint", text: fingerprint }];
-    const lines = descriptionLines({ ...verdict, fields: [...verdict.fields, ...own] });
+    const chosen = signer === undefined ? [] : [{ label: "Certificate", text: signer }];
+    const lines = descriptionLines({ ...verdict, fields: [...verdict.fields, ...chosen, ...own] });
     await io.printLine([...lines, ...(witnessed?.lines ?? []).map(visibleText)].join("\n"));
   }
   if (flags.list === true) await listRows(io, file, options, flags.json === true);

@@ -31,7 +31,7 @@ const REPEAT_MS = 55 * 60_000;
 export interface Logged extends Listed, Point {}
 
 /** What the log has of one time stamp. The root of a fork is the first of its hashes. */
-interface Files {
+export interface StampFiles {
   readonly text: Uint8Array;
   readonly token: Uint8Array;
   readonly fork: Uint8Array | undefined;
@@ -79,7 +79,7 @@ export function isTimestampDue(all: readonly Logged[], wanted: Omit<Logged, "nam
 export async function keepTimestamps(
   place: LogPlace,
   before: readonly Logged[],
-  answers: readonly (Omit<Logged, "name" | "isFork"> & Omit<Files, "fork">)[],
+  answers: readonly (Omit<Logged, "name" | "isFork"> & Omit<StampFiles, "fork">)[],
 ): Promise<void> {
   if (answers.length === 0) return;
   const all = [...before];
@@ -89,6 +89,20 @@ export async function keepTimestamps(
     await writeFiles(place, name, { text, token, fork: undefined });
     all.push({ ...stamp, name, isFork: false });
   }
+  await writeIndexes(place, all);
+}
+
+/** Fills a log that has lost all its time stamps. */
+export async function putTimestampsBack(place: LogPlace, stamps: AsyncIterable<Logged & StampFiles>): Promise<void> {
+  const all: Logged[] = [];
+  for await (const { text, token, fork, ...stamp } of stamps) {
+    await writeFiles(place, stamp.name, { text, token, fork });
+    all.push(stamp);
+  }
+  if (all.length > 0) await writeIndexes(place, all);
+}
+
+async function writeIndexes(place: LogPlace, all: readonly Logged[]): Promise<void> {
   const firsts = all.filter(({ name, size, authority }) => name === timestampName(size, authority));
   await place.write(TIMESTAMP_INDEX, utf8(firsts.map(({ name }) => `${name}\n`).join("")));
   await writeTimes(place, all);
@@ -122,7 +136,7 @@ export async function inheritTimestamps(place: LogPlace, tree: TreeHead, former:
     const stamp = hasLost ? { ...old, size: shared, isFork: true } : old;
     const name = timedName(stamp);
     if (known.has(name)) continue;
-    let files = await readFiles(former, old);
+    let files = await readStampFiles(former, old);
     if (hasLost) {
       const path = await new TileReader(former, treeIn(new TextDecoder().decode(files.text))).consistencyProof(shared);
       files = { ...files, fork: concatBytes(await ours.rootAt(shared), ...path) };
@@ -136,7 +150,7 @@ export async function inheritTimestamps(place: LogPlace, tree: TreeHead, former:
 /** Reads a time stamp in the form that a file carries. @throws {WitnessError} `bad-tile`. */
 export async function fileTimestampOf(log: LogSource, tiles: TileReader, logged: Logged): Promise<FileTimestamp> {
   const { size } = logged;
-  const { text, token, fork = new Uint8Array() } = await readFiles(log, logged);
+  const { text, token, fork = new Uint8Array() } = await readStampFiles(log, logged);
   const [root, ...path] = Array.from({ length: fork.length / DIGEST_BYTES }, (_, at) =>
     fork.subarray(at * DIGEST_BYTES, (at + 1) * DIGEST_BYTES),
   );
@@ -144,7 +158,7 @@ export async function fileTimestampOf(log: LogSource, tiles: TileReader, logged:
   return root === undefined ? stamp : { ...stamp, shared: { size, root, path } };
 }
 
-async function readFiles(log: LogSource, { name, isFork }: Logged): Promise<Files> {
+export async function readStampFiles(log: LogSource, { name, isFork }: Logged): Promise<StampFiles> {
   const read = async (path: string): Promise<Uint8Array> => {
     const bytes = await log.read(path, TOKEN_BYTES_MAX + 1);
     if (bytes === undefined) throw new WitnessError("bad-tile", `the published file ${path} is missing`);
@@ -154,7 +168,7 @@ async function readFiles(log: LogSource, { name, isFork }: Logged): Promise<File
   return { text: await read(text), token: await read(token), fork: isFork ? await read(fork) : undefined };
 }
 
-async function writeFiles(place: LogPlace, name: string, { text, token, fork }: Files): Promise<void> {
+async function writeFiles(place: LogPlace, name: string, { text, token, fork }: StampFiles): Promise<void> {
   const paths = pathsOf(name);
   await place.write(paths.text, text);
   await place.write(paths.token, token);
@@ -166,7 +180,7 @@ function writeTimes(place: LogPlace, all: readonly Logged[]): Promise<void> {
   return place.write(TIMES_INDEX, utf8(lines.join("")));
 }
 
-function pathsOf(name: string): Record<keyof Files, string> {
+function pathsOf(name: string): Record<keyof StampFiles, string> {
   const stem = `timestamps/${name.slice(0, name.indexOf("."))}`;
   return { text: `${stem}.txt`, token: `timestamps/${name}`, fork: `${stem}.fork` };
 }

@@ -9,8 +9,9 @@ import {
   type Verdict,
   verify,
 } from "@sealane/verify";
-import { TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
+import { readServices, TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
 import { isOtherSigner, quoted, visibleText } from "@sealane/verify/parts";
+import { hex } from "@sealane/wire";
 import { type Headline, headlineOf } from "../../headline.js";
 import { reasonOf, sentenceOf, witnessesOf } from "../../reader.js";
 import { type Advice, adviceOf, REFUSED } from "./advice.js";
@@ -22,7 +23,7 @@ import { momentText, periodText } from "./time.js";
 const crypto = suiteCrypto(nobleVerifier);
 const KINDS = ["audit-file", "state-file"] as const;
 const OTHER_KEY =
-  ". If the service has changed its key, choose the certificate that it had then, or check the file with `sealane verify --with`";
+  ". A restore gives a ledger a new certificate, so choose all that you have got from the issuer. If members have changed the key of a service, check the file with `sealane verify --with`";
 const NOT_CHECKED = "Not yet checked";
 export const NO_SIGNER = "Anybody can start a service and make such a file.";
 
@@ -49,6 +50,8 @@ export interface Decision extends Headline, Advice {
   /** Only a genuine file has these. */
   readonly level?: Level;
   readonly serviceId?: string;
+  /** Another certificate of the reader may fit. */
+  readonly needsOtherCertificate?: boolean;
   readonly table?: Table;
   /** The title of a report whose maker has given it none. */
   readonly subject?: string;
@@ -78,12 +81,14 @@ export async function decide(file: FileContent, trusted: Trusted): Promise<Decis
         }
       },
     });
-    if (verdict.error === undefined) return accepted(verdict, rows, trusted);
+    if (verdict.error === undefined) return accepted(verdict, rows, trusted, await placeOf(verdict, certificate));
     const { result, error, title } = verdict;
     // A damaged certificate in the file is the file's fault.
     if (error.code === "bad-service-certificate" && certificate === undefined) return failure(error.message);
-    const advice = certificate !== undefined && isOtherSigner(error) ? OTHER_KEY : "";
-    const refusal = failure(reasonOf(verdict, KINDS, policy !== undefined) + advice, result);
+    const why = reasonOf(verdict, KINDS, policy !== undefined);
+    if (certificate !== undefined && isOtherSigner(error))
+      return { ...failure(why + OTHER_KEY, result), needsOtherCertificate: true };
+    const refusal = failure(why, result);
     return error.code === "below-level" || error.name === "WitnessError" ? { ...refusal, title } : refusal;
   } catch (error) {
     if (error instanceof ReceiptError) return failure(error.message, "unchecked");
@@ -101,13 +106,14 @@ function accepted(
   verdict: Valid<(typeof KINDS)[number]>,
   rows: { readonly ofLog: readonly Row[]; readonly ofMap: ChangeRows },
   { certificate: own, hasCheckpoint = false }: Trusted,
+  place: string,
 ): Decision {
   const { result, level, fields, facts } = verdict;
   const parts = verdict.parts.map(({ isLimit, text }) => ({ sign: isLimit ? "!" : "✓", text }) as const);
   const signer =
     own === undefined
       ? "The file brought its own certificate, and anybody can make one. Choose your own, or compare the fingerprint of the service's key:"
-      : `The service of your certificate ${visibleText(own.name)} ${facts.isUnsigned ? "vouches for its root" : "signed it"}. This is the fingerprint of the service's key:`;
+      : `The service of your certificate ${place}${visibleText(own.name)} ${facts.isUnsigned ? "vouches for its root" : "signed it"}. This is the fingerprint of the service's key:`;
   const events = "events" in facts ? facts.events : undefined;
   const ofLog = events?.isState ? "Rows" : "Events";
   const ofMap = verdict.kind === "state-file" ? "Values" : "Changes";
@@ -135,6 +141,13 @@ function accepted(
   const about = { serviceId: facts.serviceId, subject, period: periodOf(verdict), witnesses };
   const words = hasOwnCertificate ? {} : withoutCertificate(verdict, headline);
   return { ...headline, ...words, ...advice, ...about, summary, result, level, fields, parts, signer, table };
+}
+
+/** Says which certificate has signed, if the reader's file has several. */
+async function placeOf({ facts }: Valid<(typeof KINDS)[number]>, own: Chosen | undefined): Promise<string> {
+  const all = own === undefined ? [] : readServices(own.content);
+  const ids = await Promise.all(all.map(async ({ key }) => hex(await crypto.sha256(key.spki))));
+  return ids.length > 1 ? `number ${ids.indexOf(facts.serviceId) + 1} of ${ids.length} in ` : "";
 }
 
 /** Good news must wait for the reader's certificate. Bad news is in the title at once. */

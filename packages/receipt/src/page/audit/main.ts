@@ -19,7 +19,7 @@ const MARGIN_CHARS_MAX = 120;
 const more = find("#more", HTMLDetailsElement);
 const progress = find("#progress", HTMLProgressElement);
 /** What the reader has chosen. */
-const files: { certificate?: File | undefined; policy?: File | undefined } = {};
+const files: { certificate?: readonly File[]; policy?: readonly File[] | undefined } = {};
 /** What the maker of the file calls it and themselves. */
 let stated: { readonly title?: string | undefined; readonly issuer?: string | undefined } = {};
 /** Counts the checks, so that a newer one ends an older one. */
@@ -36,13 +36,12 @@ async function check(): Promise<void> {
     const pieces = dataPieces();
     const { serviceCertificate: carried, title, issuer, checkpoint } = await readFirstLine(linesOf(pieces));
     stated = { title, issuer };
-    const [certificate, policy] = await Promise.all([files.certificate, files.policy].map(read));
-    decision = await decide(chunksOf(pieces, number), {
-      carried,
-      certificate,
-      policy,
-      hasCheckpoint: checkpoint !== undefined,
-    });
+    const trusted = { carried, policy: await read(files.policy?.[0]), hasCheckpoint: checkpoint !== undefined };
+    const [first, ...others] = files.certificate ?? [];
+    const decideWith = async (file: File | undefined) =>
+      decide(chunksOf(pieces, number), { ...trusted, certificate: await read(file) });
+    decision = await decideWith(first);
+    for (const file of others) if (decision.needsOtherCertificate) decision = await decideWith(file);
   } catch (error) {
     decision = failure(errorMessage(error));
   }
@@ -157,7 +156,7 @@ for (const name of ["certificate", "policy"] as const) {
   const chooser = find(`#${name}`, HTMLInputElement);
   find(`#choose-${name}`, HTMLButtonElement).addEventListener("click", () => chooser.click());
   chooser.addEventListener("change", () => {
-    files[name] = chooser.files?.[0] ?? files[name];
+    if (chooser.files?.[0] !== undefined) files[name] = [...chooser.files];
     chooser.value = ""; // so that the same file can be chosen again
     void check();
   });
