@@ -254,7 +254,7 @@ export class Access implements Platform {
     if (holder === undefined) return;
     this.#holder = holder;
     // Otherwise a backup would not know that the last writes are committed.
-    const cancel = atIdleEnd(() => holder.stop().catch(() => {}));
+    const cancel = atIdleEnd("release", () => holder.stop().catch(() => {}));
     void holder.ended.then(() => {
       cancel();
       this.#holder = undefined;

@@ -11,12 +11,13 @@ import type { AuthorityOptions, Publisher, Round } from "@sealane/operate";
 import type { FileContent, VerifyOptions } from "@sealane/verify";
 import type { WitnessPolicy } from "@sealane/verify/parts";
 import { errorCode, errorMessage, fieldsOf, safeText } from "@sealane/wire";
+import type { Access } from "./access.js";
 import { pause } from "./clocks.js";
 import type { FolderAnchors } from "./folder-log.js";
 import { atIdleEnd } from "./idle-end.js";
 import { TIMER_MS_MAX } from "./in-time.js";
 import { listener } from "./listener.js";
-import type { SameLedger } from "./same-ledger.js";
+import { type LogKeeper, withKeeper } from "./log-keeper.js";
 
 const EVERY_MS_DEFAULT = 3_600_000;
 /** A program that is killed often still gets its rounds. */
@@ -39,7 +40,7 @@ export interface CheckpointOptions {
 }
 
 export class Checkpoints {
-  readonly #ledger: SameLedger;
+  readonly #access: Access;
   readonly #folder: string;
   readonly #onError: (error: Error) => void;
   readonly #options: CheckpointOptions;
@@ -50,11 +51,13 @@ export class Checkpoints {
   /** The last round, and the one that has not begun yet. All who come meanwhile share that one. */
   #last: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
+  /** Whether a file waits for that round. It may show any entry, so each one needs a time stamp. */
+  #isAwaited = false;
   #lastProblem: string | undefined;
 
-  private constructor(ledger: SameLedger, options: CheckpointOptions, policy: WitnessPolicy | undefined) {
-    this.#ledger = ledger;
-    this.#folder = ledger.folder;
+  private constructor(access: Access, options: CheckpointOptions, policy: WitnessPolicy | undefined) {
+    this.#access = access;
+    this.#folder = access.folder.path;
     this.#onError = listener("onError", options.onError ?? (({ message }) => process.emitWarning(message, "Sealane")));
     this.#options = options;
     this.#authorities = [options.timestamp ?? []].flat();
@@ -62,7 +65,7 @@ export class Checkpoints {
   }
 
   /** Checks the options. @throws {TypeError}, {WitnessError} `bad-policy`. */
-  static async begin(ledger: SameLedger, options: CheckpointOptions): Promise<Checkpoints> {
+  static async begin(access: Access, options: CheckpointOptions): Promise<Checkpoints> {
     const { timestamp = [], policy, origin: _, everyMs = EVERY_MS_DEFAULT, onError: __, ...others } = options;
     const authorities = [timestamp].flat();
     const urls = authorities.map((each) => `${fieldsOf(each).url ?? each}`);
@@ -72,7 +75,7 @@ export class Checkpoints {
     if (!(everyMs >= 1 && everyMs <= TIMER_MS_MAX)) throw new TypeError(`"everyMs" must be 1 to ${TIMER_MS_MAX}`);
     if (authorities.some((each) => typeof each !== "string")) await checkAuthorities(authorities);
     const parsed = policy === undefined ? undefined : (await import("@sealane/verify/parts")).parsePolicy(policy);
-    return new Checkpoints(ledger, options, parsed);
+    return new Checkpoints(access, options, parsed);
   }
 
   start(): void {
@@ -82,7 +85,7 @@ export class Checkpoints {
       this.#timer = setTimeout(run, pauseMs).unref();
     };
     repeat(Math.min(everyMs, FIRST_MS_MAX));
-    this.#cancelLast = atIdleEnd(() => this.#round());
+    this.#cancelLast = atIdleEnd("checkpoint", () => this.#round());
   }
 
   stop(): void {
@@ -137,7 +140,7 @@ export class Checkpoints {
     const { anchorsIn } = await import("./folder-log.js");
     const look = () => anchorsIn(this.#folder, file);
     const first = await look().catch(() => undefined); // The round mends that, or reports it.
-    return first !== undefined && this.#isWhole(first) ? first : this.#round().then(look);
+    return first !== undefined && this.#isWhole(first) ? first : this.#round(true).then(look);
   }
 
   #isWhole({ isPublished, isStamped }: FolderAnchors): boolean {
@@ -145,11 +148,12 @@ export class Checkpoints {
   }
 
   /** Never rejects. */
-  #round(): Promise<void> {
+  #round(isAwaited = false): Promise<void> {
+    this.#isAwaited ||= isAwaited;
     this.#next ??= this.#last.then(async () => {
-      this.#next = undefined;
-      this.#lastProblem = undefined;
-      await this.#publish().catch((cause: unknown) =>
+      const mayRest = !this.#isAwaited;
+      [this.#next, this.#isAwaited, this.#lastProblem] = [undefined, false, undefined];
+      await withKeeper(this.#access, (keeper) => this.#publish(keeper, mayRest)).catch((cause: unknown) =>
         this.#report(`no checkpoint was made: ${errorMessage(cause)}`, cause),
       );
     });
@@ -157,12 +161,19 @@ export class Checkpoints {
     return this.#next;
   }
 
-  async #publish(): Promise<void> {
-    await this.#ledger.requireFiles();
-    const publisher = await this.#openPublisher();
+  async #publish(keeper: LogKeeper, mayRest: boolean): Promise<void> {
+    await this.#access.ledger.requireFiles();
+    const publisher = await this.#openPublisher(keeper, mayRest);
     let round: Round | undefined;
     try {
       round = await publisher.publish({ timestamp: this.#authorities, ...(this.#policy && { policy: this.#policy }) });
+      const { keepLog } = await import("@sealane/operate/in-folder/internal");
+      await keepLog(this.#folder, keeper.ask).catch((cause: unknown) =>
+        this.#report(
+          `no backup has the newest checkpoint, because the ledger has not taken it: ${errorMessage(cause)}`,
+          cause,
+        ),
+      );
     } finally {
       await publisher.close();
     }
@@ -175,14 +186,19 @@ export class Checkpoints {
     }
   }
 
-  async #openPublisher(): Promise<Publisher> {
-    const { openLocalPublisher } = await import("@sealane/operate/in-folder/internal");
+  async #openPublisher(keeper: LogKeeper, mayRest: boolean): Promise<Publisher> {
+    const { bringLogBack, openLocalPublisher, quietSizes } = await import("@sealane/operate/in-folder/internal");
     const [ledger, stateDir] = [this.#folder, join(this.#folder, "publisher")];
     for (const untilMs = performance.now() + IN_USE_MS_MAX; ; await pause(IN_USE_PAUSE_MS)) {
-      const isNew = !existsSync(join(stateDir, "log.private.key"));
-      const { origin = isNew ? `sealane/${randomBytes(8).toString("hex")}` : undefined } = this.#options;
+      let isNew = false;
       try {
-        return await openLocalPublisher({ ledger, stateDir, to: join(ledger, "log"), origin });
+        await bringLogBack(ledger, keeper.ask, this.#options.origin);
+        isNew = !existsSync(join(stateDir, "log.private.key"));
+        const { origin = isNew ? `sealane/${randomBytes(8).toString("hex")}` : undefined } = this.#options;
+        // If the node does not answer, its files show what is committed.
+        const committed = await keeper.committed().catch(() => undefined);
+        const hints = { committed, quiet: mayRest ? await quietSizes(ledger) : undefined };
+        return await openLocalPublisher({ ledger, stateDir, to: join(ledger, "log"), origin }, hints);
       } catch (error) {
         const hasLostRace = isNew && existsSync(join(stateDir, "log.private.key"));
         if (!(errorCode(error) === "in-use" || hasLostRace) || performance.now() > untilMs) throw error;

@@ -10,6 +10,10 @@ export type FolderErrorCode =
   | "not-embedded"
   /** The folder holds no ledger, or no longer the one that was opened. Check the path. */
   | "no-ledger"
+  /** The backup has entries that the folder lacks. Restore it, or give the folder another place. */
+  | "backup-ahead"
+  /** The backup cannot be read or written. The folder itself has lost nothing. */
+  | "backup-failed"
   /** Another process holds the folder, and one of the two cannot use sockets. End the holder. */
   | "unreachable";
 

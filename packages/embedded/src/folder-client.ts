@@ -12,10 +12,12 @@ import type {
   VerifiedReceipt,
 } from "@sealane/client";
 import { ClientError, ServiceClient, TIMEOUT_MS_DEFAULT } from "@sealane/client/platform";
+import { readFolder } from "@sealane/node/embedded";
 import { NODE_FILES } from "@sealane/node/embedded/internal";
 import { errorMessage, fieldsOf } from "@sealane/wire";
 import { Access, type HoldingOptions } from "./access.js";
-import { type CheckpointOptions, Checkpoints } from "./checkpoints.js";
+import type { BackupStatus, Backups } from "./backups.js";
+import type { CheckpointOptions, Checkpoints } from "./checkpoints.js";
 import { BACK_MS_MAX, warnOfEarlierClock } from "./clocks.js";
 import { explainOpen, unusable } from "./explain.js";
 import { inTime } from "./in-time.js";
@@ -35,6 +37,7 @@ export class FolderClient extends ServiceClient {
   readonly #path: string;
   readonly #timeoutMs: number;
   #checkpoints: Checkpoints | undefined;
+  #backups: Backups | undefined;
   #isTemporary = false;
   #closing: Promise<void> | undefined;
 
@@ -52,8 +55,14 @@ export class FolderClient extends ServiceClient {
   ): Promise<FolderClient> {
     const access: Access = new Access({ ...holding, confirmed: () => client.confirmed });
     const client = new FolderClient(options, access);
-    const checkpoints = given && (await Checkpoints.begin(access.ledger, given));
+    const checkpoints = given && (await (await import("./checkpoints.js")).Checkpoints.begin(access, given));
+    const backups =
+      holding.backup === undefined
+        ? undefined
+        : new (await import("./backups.js")).Backups(access, holding.backup, client.#timeoutMs, given === undefined);
     try {
+      // The start says what is wrong with a folder that cannot be read.
+      await backups?.requireSameHistory(await readFolder(holding.folder).then(Boolean, () => true));
       await client.#reach(options.timeoutMs === undefined);
       if (holding.app !== undefined) await untilMigrated(client, holding.app, client.#timeoutMs);
       if (holding.clock !== undefined) await client.#checkClock(holding.clock);
@@ -65,7 +74,14 @@ export class FolderClient extends ServiceClient {
     client.#isTemporary = holding.isTemporary;
     access.isOpen = true;
     checkpoints?.start();
+    client.#backups = backups;
+    await backups?.start();
     return client;
+  }
+
+  async backupStatus(): Promise<BackupStatus> {
+    if (this.#backups === undefined) throw new TypeError('this ledger was opened without the option "backup"');
+    return inTime(this.#backups.status(), this.#timeoutMs, () => this.#silentDisk(this.#timeoutMs));
   }
 
   override async receipt(txId: string, options?: ReceiptOptions): Promise<VerifiedReceipt> {
@@ -156,12 +172,15 @@ export class FolderClient extends ServiceClient {
       () => false,
       () => true,
     );
+    // The ledger keeps the last time stamp, so that round needs the node.
+    if (isLate) this.#checkpoints?.stop();
+    else await Promise.all([this.#checkpoints?.close(), this.#backups?.keepLog()]);
     const [released] = await Promise.allSettled([this.#release(Math.max(this.#timeoutMs, RELEASE_MS_MIN))]);
     const failures = await finished;
-    if (released.status === "fulfilled") await this.#checkpoints?.close();
-    else this.#checkpoints?.stop();
+    const [backedUp] = await Promise.allSettled([this.#backups?.close()]);
     if (failures.length > 0) throw unfinished(this.#path, failures, isLate ? this.#timeoutMs : undefined);
     if (released.status === "rejected") throw explainOpen(this.#path, released.reason);
+    if (backedUp.status === "rejected") throw backedUp.reason;
   }
 
   #release(timeoutMs: number): Promise<void> {

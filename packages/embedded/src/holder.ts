@@ -4,6 +4,7 @@ import { clearTimeout, setTimeout } from "node:timers";
 import type { SocketHandlers } from "@sealane/client/platform";
 import type { App, NodeEvent } from "@sealane/node";
 import { type EmbeddedNode, type OpenSession, type SessionLink, startEmbeddedNode } from "@sealane/node/embedded";
+import type { FileStore } from "@sealane/operate/store";
 import { fieldsOf, fromUtf8, utf8 } from "@sealane/wire";
 import { newSecret, openDoor } from "./door.js";
 import { naming } from "./naming.js";
@@ -27,6 +28,8 @@ export interface HolderOptions {
   /** Whether a folder without a ledger gets one. */
   readonly create: boolean;
   readonly cacheBytes?: number | undefined;
+  /** The node repairs damaged files from there. */
+  readonly backup?: string | FileStore | undefined;
   readonly observer: ((event: NodeEvent) => void) | undefined;
 }
 
@@ -62,9 +65,16 @@ export class Holder implements OwnHolder {
 
   /** @throws NodeError `data-dir-in-use` if another process is faster. */
   static async start(options: HolderOptions, signal: AbortSignal): Promise<Holder> {
-    const { folder, app, clock, isVisitor, isTemporary, create, cacheBytes, observer } = options;
+    const { folder, app, clock, isVisitor, isTemporary, create, cacheBytes, observer, backup } = options;
     const given = { dataDir: folder, app: app ?? (isVisitor ? "unknown" : undefined), naming, create, signal } as const;
-    const node = await startEmbeddedNode({ ...given, clock, isTemporary, cacheBytes, ...(observer && { observer }) });
+    const node = await startEmbeddedNode({
+      ...given,
+      clock,
+      isTemporary,
+      cacheBytes,
+      ...(observer && { observer }),
+      ...(backup && { archives: [backup] }),
+    });
     const holder = new Holder(options, node);
     try {
       if (!isTemporary) await holder.#listen();

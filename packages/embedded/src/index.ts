@@ -1,4 +1,5 @@
 /** Entry point `sealane`: a signed ledger in a folder (docs/embedded.md). */
+export type { BackupStatus } from "./backups.js";
 export type { CheckpointOptions } from "./checkpoints.js";
 export { FolderError, type FolderErrorCode } from "./errors.js";
 export { type Embedded, type OpenOptions, open, openTemporary, type TemporaryOptions } from "./open.js";

@@ -3,8 +3,10 @@
 import { fileURLToPath } from "node:url";
 import type { ApplicationClient, ConnectOptions, NamedCaller, ProvingClient, RecordsClient } from "@sealane/client";
 import type { App, NodeEvent } from "@sealane/node";
+import type { FileStore } from "@sealane/operate/store";
 import { fieldsOf } from "@sealane/wire";
 import type { Schema } from "@sealane/wire/api";
+import type { BackupStatus } from "./backups.js";
 import type { CheckpointOptions } from "./checkpoints.js";
 import { checkedClock } from "./clocks.js";
 import { FolderClient } from "./folder-client.js";
@@ -20,6 +22,11 @@ export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs
   readonly app?: App | undefined;
   /** Names the caller of each call that names none itself. A proof calls it the program's word. */
   readonly as?: NamedCaller | undefined;
+  /**
+   * Keeps a backup in this directory, or in a store from `openStore`, such as a bucket. A write is
+   * there within seconds. `open` then refuses a folder that is missing or older than its backup.
+   */
+  readonly backup?: string | URL | FileStore | undefined;
   /** Gets time stamps or signatures of witnesses for the ledger, and puts them into proofs. */
   readonly checkpoints?: CheckpointOptions | undefined;
   /**
@@ -43,7 +50,7 @@ export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs
   readonly visit?: boolean | undefined;
 }
 
-export type TemporaryOptions = Omit<OpenOptions, "create" | "visit">;
+export type TemporaryOptions = Omit<OpenOptions, "create" | "visit" | "backup">;
 
 /** The client that `connect` returns, but you can wait for its `close`. */
 export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
@@ -53,10 +60,17 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
     /**
      * Finishes the writes that were begun, and refuses new ones. Then it ends all other calls with
      * `aborted`. It resolves when other processes can have the folder.
-     * @throws the code of a write that it could not store, or `timeout` after `timeoutMs`.
+     * @throws the code of a write that it could not store, or `timeout` after `timeoutMs`. Also
+     * `backup-failed` if the backup may lack a write.
      */
     close(): Promise<void>;
   };
+
+/** What the result of `open` has beside the calls of a client. */
+type WithBackup = {
+  /** Says how far the backup is. It asks no store. @throws {TypeError} without `backup`. */
+  backupStatus(): Promise<BackupStatus>;
+};
 
 const NAMES = "app as schema checkpoints clock cacheBytes observer numbers timeoutMs headers gather".split(" ");
 
@@ -64,7 +78,7 @@ const NAMES = "app as schema checkpoints clock cacheBytes observer numbers timeo
  * Opens the ledger in a folder. If the folder has no ledger, this creates one. Several processes of
  * one machine may open it at the same time. Within one process, the latest `app` runs.
  * @throws an error with the `code` `other-app`, `not-embedded`, `no-ledger`, `migration-failed`,
- * `unreachable` or `timeout`, or that of a node which cannot start.
+ * `backup-ahead`, `backup-failed`, `unreachable` or `timeout`, or that of a node that cannot start.
  * @example
  * const ledger = await open("./ledger", { as: "ada" });
  * const { key } = await ledger.append({ action: "invoice.approved", total: 900 });
@@ -74,19 +88,36 @@ const NAMES = "app as schema checkpoints clock cacheBytes observer numbers timeo
 export function open<A extends App>(
   folder: string | URL,
   options: OpenOptions & { readonly app: A },
-): Promise<Embedded<ApplicationClient<A>>>;
+): Promise<Embedded<ApplicationClient<A>> & WithBackup>;
 export function open<Input, Output>(
   folder: string | URL,
   options: OpenOptions & { readonly schema: Schema<Input, Output> },
-): Promise<Embedded<RecordsClient<Input, Output>>>;
-export function open(folder: string | URL, options?: OpenOptions): Promise<Embedded<RecordsClient>>;
-export async function open(folder: string | URL, options: OpenOptions = {}): Promise<Embedded<ProvingClient>> {
-  const start = checked("open", options, [...NAMES, "create", "visit"]);
+): Promise<Embedded<RecordsClient<Input, Output>> & WithBackup>;
+export function open(folder: string | URL, options?: OpenOptions): Promise<Embedded<RecordsClient> & WithBackup>;
+export async function open(
+  folder: string | URL,
+  options: OpenOptions = {},
+): Promise<Embedded<ProvingClient> & WithBackup> {
+  const start = checked("open", options, [...NAMES, "create", "visit", "backup"]);
+  return start(pathOf(folder, "open needs the path of a folder"), false);
+}
+
+/** @throws {TypeError} */
+function pathOf(place: unknown, problem: string): string {
   // Jest gives a test its own classes, so `instanceof` would fail.
-  const given = typeof fieldsOf(folder).href === "string" ? fileURLToPath(folder) : folder;
-  if (typeof given !== "string" || given === "") throw new TypeError("open needs the path of a folder");
+  const { href } = fieldsOf(place);
+  const given = typeof href === "string" ? fileURLToPath(href) : place;
+  if (typeof given !== "string" || given === "") throw new TypeError(problem);
   if (/^~([/\\]|$)/.test(given)) throw new TypeError("only a shell knows what ~ means. Use `homedir` of node:os");
-  return start(folderFor(given), false);
+  return folderFor(given);
+}
+
+/** Only the program can import the S3 client. Otherwise every bundle would need it. */
+function placeOf(backup: string | URL | FileStore): string | FileStore {
+  if (typeof backup === "object" && typeof fieldsOf(backup).list === "function") return backup as FileStore;
+  if (/^(?!file:)[a-z][a-z0-9]+:\/\//i.test(`${backup}`))
+    throw new TypeError('for a bucket, give "backup" the result of `await openStore(…)` from sealane/operate/store');
+  return pathOf(backup, '"backup" must be the path of a directory, or a store that `await openStore(…)` has opened');
 }
 
 /**
@@ -118,7 +149,19 @@ export async function openTemporary(options: TemporaryOptions = {}): Promise<Emb
 function checked(name: string, options: OpenOptions, names: readonly string[]) {
   const unknown = Object.keys(options).find((option) => !names.includes(option));
   if (unknown !== undefined) throw new TypeError(`${name} has no option "${unknown}". It has ${names.join(", ")}`);
-  const { app, as, checkpoints, clock, cacheBytes, create = true, observer, visit = false, headers, ...rest } = options;
+  const {
+    app,
+    as,
+    backup,
+    checkpoints,
+    clock,
+    cacheBytes,
+    create = true,
+    observer,
+    visit = false,
+    headers,
+    ...rest
+  } = options;
   if (app !== undefined && !Array.isArray(app?.routes)) throw new TypeError('"app" must come from `defineApp`');
   if (
     rest.schema !== undefined &&
@@ -131,7 +174,21 @@ function checked(name: string, options: OpenOptions, names: readonly string[]) {
   const settings = { ...rest, urls: [], headers: named ? () => ({ ...headers?.(), ...named }) : headers };
   const time = { given: { clock, observer }, clock: clock === undefined ? undefined : checkedClock(clock) };
   const heard = observer && listener("observer", observer);
-  const holding = { app, ...time, isVisitor: visit, create, cacheBytes, observer: heard };
+  // An unset variable would otherwise mean that there is no backup, and nobody would know.
+  if ("backup" in options && backup === undefined)
+    process.emitWarning(
+      '"backup" is undefined, so this ledger gets no backup. If you mean that, leave it out',
+      "Sealane",
+    );
+  const holding = {
+    app,
+    ...time,
+    backup: backup === undefined ? undefined : placeOf(backup),
+    isVisitor: visit,
+    create,
+    cacheBytes,
+    observer: heard,
+  };
   return (folder: string, isTemporary: boolean) =>
     FolderClient.open(settings, { folder, isTemporary, ...holding }, checkpoints);
 }

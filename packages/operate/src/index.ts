@@ -1,5 +1,6 @@
 /** What the operators of a service run beside its nodes. It needs Node.js, and prints nothing. */
-export { type BackUpNodeOptions, backUpNode, type NodeBackedUp } from "./backup/back-up-node.js";
+export { type BackUpNodeOptions, backUpNode } from "./backup/back-up-node.js";
+export type { NodeBackedUp } from "./backup/back-up-to.js";
 export { prepareRestore, type RestoreRequest } from "./backup/prepare-restore.js";
 export type { CertificateSource } from "./certificate.js";
 export { OperateError, type OperateErrorCode } from "./errors.js";

@@ -116,6 +116,12 @@ export class StateDirectory<State> {
   }
 }
 
+/** Gives a directory the key of a log whose published checkpoint says what the key has signed. */
+export async function putLogKeyBack(path: string, key: string): Promise<void> {
+  await writeAtomically(join(path, "log.json"), encode(null));
+  await writeAtomically(join(path, "log.private.key"), key, { mode: 0o600 });
+}
+
 function newSigner(role: KeyRole, name: string | undefined): NoteSigner {
   const option = NAME_OPTIONS[role];
   if (name === undefined) throw new OperateError("bad-option", `a new ${role} needs a name`, { option });

@@ -99,7 +99,8 @@ export function testUsersTools(installed: () => Shell): void {
     expect(await runAlone(shell, "out", `a.${extension}`)).toBe(PRINTED);
     const code = await readFile(join(shell.cwd, `out/a.${extension}`), "utf8");
     // Two lines ask whether a folder around a build of Next.js is a project. They read nothing.
-    expect(code.split("\n").filter((line) => /@aws-sdk|package\.json/.test(line))).toEqual([
+    const lines = code.split("\n").filter((line) => /@aws-sdk|package\.json/.test(line));
+    expect(lines.map((line) => line.replace(/^\s*(var )?/, "")).sort()).toEqual([
       expect.stringMatching(/PROJECT_FILES = \["package\.json"/),
       expect.stringMatching(/has\(\w+\)\("package\.json"\)/),
     ]);

@@ -25,19 +25,25 @@ export type TimestampAnswer = { readonly host: string } & (
   | { readonly type: "failed"; readonly reason: string }
 );
 
-/** @param note - Only its text is stamped, because its signatures change. */
+/**
+ * @param note - Only its text is stamped, because its signatures change.
+ * @param earlierSize - A recent time stamp of this size is as good as a new one.
+ */
 export async function stampAll(
   authorities: readonly Authority[],
   note: string,
   size: number,
   place: LogPlace,
+  earlierSize = size,
 ): Promise<TimestampAnswer[]> {
   if (authorities.length === 0) return [];
   const text = utf8(note.slice(0, note.indexOf("\n\n") + 1));
   const all = await loggedTimestamps(place);
   const asking = authorities.map(async (each, index) => {
     const authority = index + 1;
-    const isDue = isTimestampDue(all, { size, authority, timeMs: Date.now() });
+    const isDue = [size, earlierSize].every((each) =>
+      isTimestampDue(all, { size: each, authority, timeMs: Date.now() }),
+    );
     return { authority, host: each.url.host, asked: isDue ? await ask(each, text) : undefined };
   });
   const results = await Promise.all(asking);

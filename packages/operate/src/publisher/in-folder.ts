@@ -5,12 +5,13 @@
 import { directoryStore } from "@sealane/ledger/files";
 import type { LogSource } from "@sealane/ledger/witness";
 import { logPlace } from "../store/log-place.js";
-import { openPublisherWith, type Publisher, type PublisherOptionsWith } from "./publisher.js";
+import { type Hints, openPublisherWith, type Publisher, type PublisherOptionsWith } from "./publisher.js";
 
+export { type AskNode, bringLogBack, isLogKept, keepLog, quietSizes } from "../folder/kept-log.js";
 export { readAuthorities } from "./authorities.js";
 
-export function openLocalPublisher(options: PublisherOptionsWith<string>): Promise<Publisher> {
-  return openPublisherWith((path) => directoryStore(path), options);
+export function openLocalPublisher(options: PublisherOptionsWith<string>, hints?: Hints): Promise<Publisher> {
+  return openPublisherWith((path) => directoryStore(path), options, hints);
 }
 
 export function localLog(path: string): LogSource {

@@ -14,7 +14,7 @@ import { StateDirectory } from "../state-directory.js";
 import { stoppable } from "../stoppable.js";
 import { backupIn } from "../store/backup-in.js";
 import { type AuthorityOptions, readAuthorities } from "./authorities.js";
-import { publishRound, type Round } from "./round.js";
+import { publishRound, type Quiet, type Round } from "./round.js";
 
 export interface PublisherOptionsWith<Location> {
   /** The directory of a node, or a backup. */
@@ -54,10 +54,18 @@ export interface Publisher {
   close(): Promise<void>;
 }
 
+/** What the program of a folder knows for its next round. */
+export interface Hints {
+  /** The last committed entry. Without it, the round waits for the node to note that. */
+  readonly committed?: number | undefined;
+  readonly quiet?: Quiet | undefined;
+}
+
 /** @param openStore - The caller gives it, because a bundled program must not reach S3. */
 export async function openPublisherWith<Location>(
   openStore: (location: Location) => Promise<FileStore> | FileStore,
   options: PublisherOptionsWith<Location>,
+  { committed, quiet }: Hints = {},
 ): Promise<Publisher> {
   requireOptions(options, ["ledger", "to", "stateDir"], ["origin", "formerLog", "serviceCertificate"]);
   const from = await openStore(options.ledger);
@@ -82,13 +90,17 @@ export async function openPublisherWith<Location>(
       if (running ?? closing) throw new OperateError("in-use", "the publisher is closed, or its last round still runs");
       const policy = typeof given === "string" ? parsePolicy(given) : given;
       const parts = {
-        source: { ledger: stoppable(ledger, signal), committedSeqno },
+        source: {
+          ledger: stoppable(ledger, signal),
+          committedSeqno: committed === undefined ? committedSeqno : async () => seqno(committed),
+        },
         store,
         former,
         directory,
         policy,
         authorities,
         sizes,
+        quiet,
       };
       running = withCertificate(certificate, (pem) => publishRound(parts, pem)).then((done) => {
         if (done !== undefined) former = undefined;

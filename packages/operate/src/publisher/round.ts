@@ -35,6 +35,13 @@ export interface RoundParts {
   readonly authorities: readonly Authority[];
   /** What each witness has cosigned last, by its address. Knowing it saves a request. */
   readonly sizes: Map<string, number>;
+  readonly quiet: Quiet | undefined;
+}
+
+/** Between these two sizes, the log has grown only because its ledger has kept its time stamps. */
+export interface Quiet {
+  readonly from: number;
+  readonly to: number;
 }
 
 export interface Round {
@@ -58,7 +65,7 @@ export interface Round {
  * @throws the errors of `extendLog`. A witness that fails is a result.
  */
 export async function publishRound(parts: RoundParts, serviceCertificate: string): Promise<Round | undefined> {
-  const { source, store, directory, policy } = parts;
+  const { source, store, directory, policy, authorities, quiet, former } = parts;
   const place = logPlace(store);
   const before = published(await place.read("checkpoint"), parts);
   const options = { suite: nativeSuite, serviceCertificate, published: before?.checkpoint, progress: directory.state };
@@ -79,8 +86,7 @@ export async function publishRound(parts: RoundParts, serviceCertificate: string
     await store.removeFolder(folder).catch((error: unknown) => {
       warnings.push(`the log no longer needs the folder ${folder}, but it cannot be removed: ${errorMessage(error)}`);
     });
-  const timestamps = await stampAll(parts.authorities, note, size, place);
-  const { former } = parts;
+  const timestamps = await stampAll(authorities, note, size, place, quiet?.to === size ? quiet.from : size);
   if (former !== undefined)
     await inheritTimestamps(place, log, logPlace(former)).catch((cause: unknown) => {
       const what = `the checkpoint is done, but the time stamps of the former log "${former.location}" cannot be used`;

@@ -59,8 +59,11 @@ export function s3Store(location: string, { stalledMsMax, pausesMs } = PATIENCE)
 
   return {
     location,
-    // Each request has a price, so one list serves all prefixes.
-    list: async (prefixes) => (await below("").catch(report)).filter(({ name }) => isListed(name, prefixes)),
+    async list(prefixes) {
+      // Each request has a price, so one list serves all prefixes.
+      const files = await below(prefixes.length === 1 ? (prefixes[0] ?? "") : "").catch(report);
+      return files.filter(({ name }) => isListed(name, prefixes));
+    },
     read: (name, bytesMax) =>
       client
         .send(new GetObjectCommand(objectOf(name)))

@@ -261,7 +261,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     },
   ],
   "packages/operate": [
-    ...["src/index.ts", "src/publisher/in-folder.ts"].map((entry) => ({
+    ...["src/index.ts", "src/publisher/in-folder.ts", "src/folder/folder-backup.ts"].map((entry) => ({
       ...store,
       entry,
       ...(entry !== "src/index.ts" && { npm: ["proxy-from-env", "undici"] }),
@@ -298,7 +298,9 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/node/embedded",
         "@sealane/node/lock",
         "@sealane/operate",
+        "@sealane/operate/folder-backup",
         "@sealane/operate/in-folder",
+        "@sealane/operate/store",
         ...VERIFY,
         ...WIRE,
       ],
@@ -370,6 +372,8 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
         "@sealane/node/files",
         "@sealane/node/testing",
         "@sealane/operate",
+        "@sealane/operate/folder-backup",
+        "@sealane/operate/in-folder",
         "@sealane/operate/store",
         "@sealane/receipt/audit",
         "@sealane/sim",

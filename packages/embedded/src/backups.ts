@@ -1,0 +1,257 @@
+/**
+ * Keeps the backup of a folder current while a handle is open. It reads the folder's files, so it
+ * copies the writes of every process, and no write waits for it.
+ */
+import { stat } from "node:fs/promises";
+import { join, sep } from "node:path";
+import { performance } from "node:perf_hooks";
+import { clearInterval, setInterval } from "node:timers";
+import { NODE_FILES } from "@sealane/node/embedded/internal";
+import { ensureRecoveryFile, FolderBackup } from "@sealane/operate/folder-backup/internal";
+import type { FileStore } from "@sealane/operate/store";
+import { errorMessage, formatTxId, safeText } from "@sealane/wire";
+import type { Access } from "./access.js";
+import { pause } from "./clocks.js";
+import { FolderError } from "./errors.js";
+import { atIdleEnd } from "./idle-end.js";
+import { inTime } from "./in-time.js";
+import { withKeeper } from "./log-keeper.js";
+
+/** Each step costs requests, and a write should be in the backup within ten seconds. */
+const EVERY_MS = 5_000;
+/** A handle leaves its turn out if another process has begun a step this recently. */
+const SHARED_MS = 4_000;
+/** After each failure the pause doubles, up to this. */
+const PAUSE_MS_MAX = 60_000;
+const BEHIND_MS_MAX = 60_000;
+/** A problem that lasts is reported again after this time. */
+const REPEAT_MS = 3_600_000;
+/** An existing folder opens without its backup after this time. */
+const LOOK_MS_MAX = 5_000;
+const IN_USE_PAUSE_MS = 50;
+
+export interface BackupStatus {
+  /** The backup has every write up to this transaction. Undefined before its first run. */
+  readonly txId: string | undefined;
+  /** Whether it has all that the folder has now, and its last run has succeeded. */
+  readonly isCurrent: boolean;
+  /** Why its last run has failed. That is also a warning of the process. */
+  readonly error: Error | undefined;
+}
+
+export class Backups {
+  readonly #access: Access;
+  readonly #folder: string;
+  readonly #backup: FolderBackup;
+  readonly #timeoutMs: number;
+  readonly #ending = new AbortController();
+  /** When each warning was last given. */
+  readonly #warned = new Map<string, number>();
+  #timer: NodeJS.Timeout | undefined;
+  #cancelLast: (() => void) | undefined;
+  #keeping: Promise<void> | undefined;
+  #logError: FolderError | undefined;
+  #running: Promise<unknown> | undefined;
+  #error: FolderError | undefined;
+  #failures = 0;
+  #notBeforeMs = 0;
+  /** Since when the backup has not moved, although it lacks something. */
+  #stuck: { readonly seqno: number; readonly sinceMs: number } | undefined;
+  /** Undefined if `Checkpoints` keeps the log. Otherwise, what the log looked like last. */
+  #logLook: string | undefined;
+
+  /** @throws {TypeError} */
+  constructor(access: Access, place: string | FileStore, timeoutMs: number, keepsLog: boolean) {
+    this.#access = access;
+    this.#folder = access.folder.path;
+    this.#backup = new FolderBackup(this.#folder, place, (text) => this.#warn(`the backup in ${this.#where} ${text}`));
+    this.#timeoutMs = timeoutMs;
+    this.#logLook = keepsLog ? "" : undefined;
+    const [inner, outer] = [this.#folder, this.#where].sort((a, b) => b.length - a.length);
+    if (`${inner}${sep}`.startsWith(`${outer}${sep}`))
+      throw new TypeError('"backup" must lie apart from the folder. Choose a place on another disk');
+  }
+
+  /**
+   * Call this before a node starts.
+   * @throws {FolderError} `backup-ahead`. Also `backup-failed` if the folder has no ledger.
+   */
+  async requireSameHistory(hasLedger: boolean): Promise<void> {
+    const limitMs = hasLedger ? Math.min(LOOK_MS_MAX, this.#timeoutMs) : this.#timeoutMs;
+    const late = (): Error => new Error(`it has not answered in ${limitMs} ms`);
+    const found = await inTime(this.#backup.compare(), limitMs, late).catch((cause: unknown) => {
+      const what = `the backup in ${this.#where} cannot be read: ${errorMessage(cause)}`;
+      if (hasLedger) return this.#fail(new FolderError("backup-failed", what, { cause }));
+      const why = `${this.#folder} has no ledger, and only the backup can show that it never had one`;
+      throw new FolderError("backup-failed", `${what}. ${why}`, { cause });
+    });
+    if (found === undefined || found === "fits") return;
+    const command = `sealane restore ${quoted(this.#where)} --key ${NODE_FILES.recoveryKey} --data-dir ${quoted(this.#folder)}`;
+    const what = {
+      missing: `${this.#folder} has no ledger, but ${this.#where} has its backup`,
+      older: `the backup in ${this.#where} has entries that ${this.#folder} lacks. That folder is an older copy, or another ledger`,
+      other: `the backup in ${this.#where} has another history than ${this.#folder}`,
+    }[found];
+    const advice = `To continue from the backup, ${found === "missing" ? "" : "move the folder away and "}run: ${command}`;
+    throw new FolderError(
+      "backup-ahead",
+      `${what}. To ${found === "missing" ? "begin a new ledger" : "keep the folder"}, give "backup" a new place. ${advice}`,
+    );
+  }
+
+  async start(): Promise<void> {
+    const advice = await ensureRecoveryFile(this.#folder).catch(
+      (cause: unknown) => `the recovery file of ${this.#folder} cannot be made: ${errorMessage(cause)}`,
+    );
+    if (advice !== undefined) process.emitWarning(advice, "Sealane");
+    this.#timer = setInterval(() => void this.#tick(), EVERY_MS).unref();
+    this.#awaitIdleEnd();
+    void this.keepLog();
+  }
+
+  async status(): Promise<BackupStatus> {
+    await this.#access.ledger.requireFiles();
+    await this.#keeping;
+    const { last, written } = await this.#backup.standing();
+    const error = this.#error ?? this.#logError;
+    return { txId: last && formatTxId(last), isCurrent: error === undefined && (last?.seqno ?? 0) >= written, error };
+  }
+
+  /** A command or an earlier release may have published into the log. It never rejects. */
+  keepLog(): Promise<void> {
+    this.#keeping ??= this.#keepLog().finally(() => {
+      this.#keeping = undefined;
+    });
+    return this.#keeping;
+  }
+
+  /** @throws {FolderError} `backup-failed` unless the backup has all that was written until now. */
+  async close(): Promise<void> {
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+    this.#cancelLast?.();
+    await this.#finishInTime().finally(() => this.#ending.abort());
+  }
+
+  get #where(): string {
+    return this.#backup.store.location;
+  }
+
+  /** A program may continue after that, so the next tick calls this again. */
+  #awaitIdleEnd(): void {
+    this.#cancelLast ??= atIdleEnd("backup", async () => {
+      await this.#finishInTime().catch((error: unknown) => this.#warn(errorMessage(error)));
+      this.#cancelLast = undefined;
+    });
+  }
+
+  async #keepLog(): Promise<void> {
+    if (this.#logLook === undefined) return;
+    const paths = [join("log", "checkpoint"), join("log", "timestamps", "v2", "index")];
+    const found = await Promise.all(paths.map((path) => stat(join(this.#folder, path)).catch(() => undefined)));
+    const look = found.map((each) => each?.mtimeMs ?? "").join("");
+    if (look === this.#logLook) return;
+    try {
+      const { keepLog } = await import("@sealane/operate/in-folder/internal");
+      await withKeeper(this.#access, ({ ask }) => keepLog(this.#folder, ask));
+      [this.#logLook, this.#logError] = [look, undefined];
+    } catch (cause) {
+      const what = `the backup in ${this.#where} lacks time stamps of ${this.#folder}: ${errorMessage(cause)}`;
+      this.#logError = new FolderError("backup-failed", what, { cause });
+      this.#warn(what);
+    }
+  }
+
+  async #finishInTime(): Promise<void> {
+    const late = (): Error => new Error(`it was not finished in ${this.#timeoutMs} ms`);
+    await inTime(this.#finish(), this.#timeoutMs, late).catch((cause: unknown) => {
+      const what = `${this.#folder} has its last writes, but the backup in ${this.#where} may lack them`;
+      throw new FolderError("backup-failed", safeText(`${what}: ${errorMessage(cause)}`), { cause });
+    });
+    if (this.#logError !== undefined) throw this.#logError;
+  }
+
+  async #finish(): Promise<void> {
+    await this.#running;
+    for (let wanted = Number.POSITIVE_INFINITY; !this.#ending.signal.aborted; ) {
+      await this.#access.ledger.requireFiles();
+      const { last, written } = await this.#backup.standing();
+      // Other processes may continue to write.
+      wanted = Math.min(wanted, written);
+      if ((last?.seqno ?? 0) >= wanted && this.#error === undefined) return;
+      if (await this.#backup.run(wanted, this.#ending.signal, this.#error !== undefined)) {
+        this.#error = undefined;
+        return;
+      }
+      await pause(IN_USE_PAUSE_MS);
+    }
+  }
+
+  async #tick(): Promise<void> {
+    this.#awaitIdleEnd();
+    try {
+      await this.keepLog();
+      const { last, written, stepMs } = await this.#backup.standing();
+      const seqno = last?.seqno ?? 0;
+      this.#watch(seqno, seqno < written);
+      const isShared = Math.abs(Date.now() - stepMs) < SHARED_MS;
+      if (isShared) this.#handleWorked();
+      const isDue = (seqno < written || this.#error !== undefined) && performance.now() >= this.#notBeforeMs;
+      if (!isDue || isShared || this.#running !== undefined || this.#timer === undefined) return;
+      this.#running = this.#run(written).finally(() => {
+        this.#running = undefined;
+      });
+    } catch (cause) {
+      this.#handleFailed(cause);
+    }
+  }
+
+  async #run(wanted: number): Promise<void> {
+    try {
+      await this.#access.ledger.requireFiles();
+      if (await this.#backup.run(wanted, this.#ending.signal, this.#error !== undefined)) this.#handleWorked();
+    } catch (cause) {
+      this.#handleFailed(cause);
+    }
+  }
+
+  /** A store that hangs, or a suspended process with the lock, causes no error. */
+  #watch(seqno: number, lacks: boolean): void {
+    if (!lacks || seqno !== this.#stuck?.seqno) this.#stuck = lacks ? { seqno, sinceMs: performance.now() } : undefined;
+    else if (this.#error === undefined && performance.now() - this.#stuck.sinceMs > BEHIND_MS_MAX)
+      this.#warn(`the backup in ${this.#where} is more than a minute behind`);
+  }
+
+  #handleWorked(): void {
+    [this.#error, this.#failures, this.#notBeforeMs] = [undefined, 0, 0];
+  }
+
+  #handleFailed(cause: unknown): void {
+    if (this.#ending.signal.aborted) return;
+    this.#notBeforeMs = performance.now() + Math.min(EVERY_MS * (2 ** this.#failures++ - 1), PAUSE_MS_MAX);
+    this.#fail(
+      new FolderError("backup-failed", `the backup in ${this.#where} has failed: ${errorMessage(cause)}`, { cause }),
+    );
+  }
+
+  #fail(error: FolderError): undefined {
+    this.#error = error;
+    this.#warn(error.message);
+  }
+
+  #warn(text: string): void {
+    const nowMs = performance.now();
+    // The same problem may name other entries and files each time.
+    const kind = text.replace(/\d+/g, "");
+    for (const [each, atMs] of this.#warned) if (nowMs - atMs > REPEAT_MS) this.#warned.delete(each);
+    if (this.#warned.has(kind)) return;
+    this.#warned.set(kind, nowMs);
+    process.emitWarning(safeText(text), "Sealane");
+  }
+}
+
+/** People copy the command into a shell. */
+function quoted(word: string): string {
+  if (/^[\w@%+=:,./-]+$/.test(word)) return word;
+  return process.platform === "win32" ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
+}
