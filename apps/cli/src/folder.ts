@@ -1,8 +1,6 @@
 /** Opens an embedded ledger for a command, whether or not a program has it open. */
-import { mkdir } from "node:fs/promises";
 import type { RecordsClient } from "@sealane/client";
 import type { Embedded } from "@sealane/embedded";
-import type { EmbeddedOptions } from "@sealane/node/embedded";
 import { errorCode, errorMessage, safeText } from "@sealane/wire";
 import { importLike, readApp } from "./app.js";
 import { CliError } from "./cli-error.js";
@@ -36,17 +34,6 @@ export async function withFolder<T>(
   } finally {
     await ledger.close();
   }
-}
-
-export async function restoreFolder(
-  dataDir: string,
-  restoring: NonNullable<EmbeddedOptions["restoring"]>,
-): Promise<void> {
-  const { startEmbeddedNode } = await import("@sealane/node/embedded");
-  await mkdir(dataDir, { recursive: true, mode: 0o700 }).catch(() => {}); // The node says what is wrong.
-  const node = await startEmbeddedNode({ dataDir, app: "unknown", naming: { identify: () => undefined }, restoring });
-  await node.stop();
-  await node.closed;
 }
 
 async function explained(cause: unknown, folder: string, { app, as }: ServiceOptions): Promise<unknown> {

@@ -1,5 +1,5 @@
 /**
- * Runs an operator's three pages in order, on one service. In a block `console`, a line after `$ `
+ * Runs an operator's pages in order, on one service. In a block `console`, a line after `$ `
  * is a command, and lines after `> ` continue it. The other lines are its output, where `…` stands
  * for any text. All commands run in one shell. Each machine of the pages has a network of its own.
  */
@@ -12,7 +12,7 @@ import { need } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, MAIN } from "./command.js";
 
-const PAGES = ["operations.md", "planned-changes.md", "disasters.md"];
+const PAGES = ["operations.md", "planned-changes.md", "disasters.md", "backup.md"];
 /** The pages have some hundred commands. On a busy machine each takes many seconds. */
 const RUN_MS_MAX = 1_800_000;
 /** Lets the shell make networks, also without root. */

@@ -141,6 +141,22 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     const ledger = await openWhole(join(dir, "embedded/restored"), report, {});
     expect(await ledger.put("invoice", "today")).toMatchObject({ created: false });
   });
+
+  test("makes its recovery file, continues its backup, and gets its time stamps back from there", async () => {
+    const { dir, report } = await dataOf(release);
+    const at = (file: string): string => join(dir, "embedded", file);
+    const command = todayIn(at("."));
+    await expect(command.run("backup", "backup", "--data-dir", "ledger")).rejects.toThrow("lacks the time stamps");
+    await command.run("restore", "backup", "--key", "ledger/recovery-key.pem", "--data-dir", "first");
+    await openWhole(at("first"), report, {});
+
+    await (await openWhole(at("ledger"), report, { backup: at("backup") })).close();
+    await command.run("restore", "backup", "--key", "ledger/recovery-key.pem", "--data-dir", "second");
+    await openWhole(at("second"), report, {});
+    const [{ token }] = JSON.parse(await readFile(at("gathered.json"), "utf8")).timestamps;
+    await command.run("proof", "get", "line-2", "--data-dir", "second", "--out", "again.json");
+    expect(JSON.parse(await readFile(at("again.json"), "utf8")).timestamps).toMatchObject([{ token }]);
+  });
 });
 
 test.each(RELEASES.filter(hasEvents))("the logs of %s keep their events, and continue", async (release) => {

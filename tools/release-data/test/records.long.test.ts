@@ -61,12 +61,14 @@ test.each(RELEASES)("three nodes of %s that were killed under load open whole", 
   }
 });
 
-test.each(RELEASES.filter((each) => each !== FIRST_RELEASE))("the backup of %s restores whole", async (release) => {
+test.each(RELEASES)("the backup of %s restores whole, with the key of its member", async (release) => {
   const { dir, report } = await dataOf(release);
   const at = (path: string): string => join(dir, "records", path);
+  // The first release had no command for backups, so its users have copies of a node's directory.
+  const place = at(release === FIRST_RELEASE ? "node1" : "backup");
   const service = serviceIn(join(dir, "restored"));
-  const keys = ["--secrets", at("secrets.json"), "--service-cert", at("node0/service.pem")];
-  await service.nodes[0].start(TODAY, "restore", at("backup"), ...keys, ...LISTEN);
+  const keys = ["--key", at("node0/member0.encryption.private.pem"), "--service-cert", at("node0/service.pem")];
+  await service.nodes[0].start(TODAY, "restore", place, ...keys, ...LISTEN);
   await untilActive(service.server());
   await expectWhole(service.server(), report.records);
   await commit(service.server(), "PUT", "/records/new", { value: "today" });

@@ -60,6 +60,7 @@ export const CHOOSERS = {
   "dry-run": "image",
   preview: "image",
   embedded: "image",
+  key: "nobody",
   secrets: "nobody",
 } as const satisfies Readonly<Record<string, Chooser>>;
 

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join, resolve, sep } from "node:path";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { NodeBackedUp } from "@sealane/operate";
-import { formatTxId } from "@sealane/wire";
+import { formatTxId, safeText } from "@sealane/wire";
 import { type Command, Option } from "commander";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
@@ -60,11 +60,15 @@ export function addBackup(program: Command, io: Io): void {
         for (const [sentence, repeats] of said) repeats.warn(sentenceOf(new CliError(sentence)));
       };
       let problem: string | undefined;
-      const keyProblem = await (await import("../ledger/folder-key.js")).folderKeyProblem(dataDir);
+      const { ensureRecoveryFile, folderKeyProblem } = await import("@sealane/operate/folder-backup/internal");
+      const keyProblem = await folderKeyProblem(dataDir);
       const runOnce = async (): Promise<void> => {
+        const logProblem = isEmbedded
+          ? await (await import("../ledger/folder-log.js")).keepFolderLog(dataDir, dryRun)
+          : undefined;
         const done = await backUpNode(options);
         const { startsAt, warnings = [] } = done;
-        const problems = keyProblem === undefined ? done.problems : [...done.problems, keyProblem];
+        const problems = [...done.problems, logProblem ?? [], keyProblem ?? []].flat();
         await report(io, { ...done, ok: problems.length === 0, problems }, flags);
         const lack = startsAt === undefined ? [] : [lackOf(startsAt)];
         // A single run ends with its last problem.
@@ -73,7 +77,11 @@ export function addBackup(program: Command, io: Io): void {
       };
       // Only the first run ends the command if it fails. The last one decides its exit code.
       await runOnce();
-      if (isEmbedded && keyProblem === undefined) io.warnLine(`sealane: ${keyAdvice(dataDir)}`);
+      if (isEmbedded && keyProblem === undefined) {
+        // A backup needs no right to write into the folder.
+        const advice = dryRun ? keyAdvice(dataDir) : await ensureRecoveryFile(dataDir).catch(() => keyAdvice(dataDir));
+        if (advice !== undefined) io.warnLine(`sealane: ${safeText(advice)}.`);
+      }
       if (every !== undefined) await repeatEvery(io, every, runOnce);
       if (problem !== undefined) throw new CliError(problem);
     });
@@ -94,11 +102,12 @@ async function report(io: Io, done: NodeBackedUp, { json, dryRun = false }: Back
 }
 
 /** The user of an embedded ledger has never heard of its member. */
-function keyAdvice(dataDir: string): string {
+function keyAdvice(dataDir: string): string | undefined {
   const name = NODE_FILES.memberEncryptionKey;
-  if (!existsSync(join(dataDir, name))) return `the backup is encrypted, and only your copy of ${name} opens it.`;
+  if (existsSync(join(dataDir, NODE_FILES.recoveryKey))) return undefined;
+  if (!existsSync(join(dataDir, name))) return `the backup is encrypted, and only your copy of ${name} opens it`;
   const others = "Keep it in another safe place, with member0.private.pem and service.pem";
-  return `the backup is encrypted, and only the key ${join(dataDir, name)} opens it. ${others}. Restore with --embedded.`;
+  return `the backup is encrypted, and only the key ${join(dataDir, name)} opens it. ${others}`;
 }
 
 function lackOf(startsAt: number): string {

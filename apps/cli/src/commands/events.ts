@@ -34,7 +34,20 @@ export function addEvents(program: Command, io: Io): void {
       io.warnLine("sealane: --as only says who asks. For the events of one caller, give --caller.");
     await withService(flags, async (client) => {
       let isEmpty = true;
-      for await (const event of client.events({ caller, from, to, newestFirst, limit, ...prefixIn(flags) })) {
+      // Programs read each line of stdout as an event.
+      const onRestore: EventsOptions["onRestore"] = (lost) =>
+        io.warnLine(
+          safeText(`sealane: restored in ${lost.txId}. Events from ${lost.from} to ${lost.to} may be missing.`),
+        );
+      for await (const event of client.events({
+        caller,
+        from,
+        to,
+        newestFirst,
+        limit,
+        onRestore,
+        ...prefixIn(flags),
+      })) {
         isEmpty = false;
         if (!(await io.printLine(safeText(flags.json === true ? writeJson(event) : lineOf(event))))) return;
       }

@@ -1,6 +1,7 @@
 /** `sealane restore`: recovers a service from a backup. */
 
 import { readdir } from "node:fs/promises";
+import { join } from "node:path";
 import type { RestorePlan } from "@sealane/ledger/backup";
 import { isNumbered, NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RestoreService } from "@sealane/node";
@@ -20,7 +21,8 @@ import { serviceCertOption } from "./service-options.js";
 const OF_A_NODE: readonly string[] = [NODE_FILES.node, NODE_FILES.keys, NODE_FILES.ledger, NODE_FILES.snapshots];
 
 interface RestoreFlags extends NodeFlags {
-  readonly serviceCert: Input;
+  readonly serviceCert?: Input;
+  readonly key?: readonly string[];
   readonly secrets?: string;
   readonly to?: TxId;
   readonly dryRun?: boolean;
@@ -32,54 +34,59 @@ interface RestoreFlags extends NodeFlags {
 export function addRestore(program: Command, io: Io): void {
   const command = program
     .command("restore")
-    .summary("recover a service from a backup")
+    .summary("get a folder or a service back from its backup")
     .description(
-      "Start a new node with the ledger of a backup, as the only node of its service. Use this when all nodes are lost, or when the data must go " +
-        "back to an earlier transaction. The command first says what will be lost. Users and members who were removed later come back. The service gets a new service.pem, which clients, members " +
-        "and new nodes need. The command runs until you stop it.",
+      "With the recovery file of a folder, make that folder again and end. With the keys of members, start a new node as the only one of its " +
+        "service, and run until you stop it. The command first says what will be lost. The ledger gets a new service.pem, which auditors, " +
+        "clients and new nodes need. Users and members who were removed after the backup come back.",
     )
     .argument(
       "<place>",
-      "the place that you gave to `sealane backup`, or the directory of a node that has lost its keys",
+      "the directory or s3://BUCKET/PREFIX with the backup, or the directory of a node that has lost its keys",
     );
   addNodeOptions(command)
-    .addOption(
-      serviceCertOption(
-        "the certificate that the service had when it was backed up last, in PEM",
-      ).makeOptionMandatory(),
-    )
     .option(
-      "--secrets <file>",
-      "the ledger secrets, from `sealane ledger recover-secrets`; with --attestation, members give their shares instead",
+      "--key <file>",
+      "recovery-key.pem of a folder, or a member's private encryption key; repeat it for more members",
+      (path: string, before: readonly string[] = []) => [...before, path],
+    )
+    .addOption(
+      serviceCertOption("the certificate that the service had when it was backed up last; a recovery file has its own"),
+    )
+    .addOption(
+      new Option("--secrets <file>", "in place of --key: the secrets from `sealane ledger recover-secrets`").conflicts(
+        "key",
+      ),
     )
     .option("--to <tx>", "keep nothing that is later than this transaction (default: keep everything)", txId)
-    .option("--embedded", "make a folder for `open`: the command opens no port, and ends when it is done")
+    .option("--embedded", "make a folder for `open`, also without a recovery file")
     .option("--dry-run", "only check the backup, and say what will be lost")
     .addOption(new Option("--preview", "the older name of --dry-run").hideHelp())
-    .addHelpText(
-      "after",
-      "\nExample:\n  $ sealane restore /mnt/backup --data-dir ./restored --secrets secrets.json --service-cert service.pem",
-    )
+    .addHelpText("after", "\nExample:\n  $ sealane restore /mnt/backup --key recovery-key.pem --data-dir ledger")
     .action((place: string, flags: RestoreFlags) => restoreNode(io, place, flags));
 }
 
 export async function restoreNode(io: Io, place: string, flags: RestoreFlags): Promise<void> {
   await checkChoosers(settingsIn(flags));
-  const { serviceCert, secrets, to, dryRun, preview, json } = flags;
-  if (secrets === undefined && flags.attestation === undefined)
-    throw usageError('--secrets <file> is missing. Run "sealane restore --help" for an example');
-  if (flags.embedded === true && (flags.attestation ?? flags.api ?? flags.node) !== undefined)
+  const { secrets, key = [], to, dryRun, preview, json } = flags;
+  if (secrets === undefined && key.length === 0 && flags.attestation === undefined)
+    throw usageError('--key <file> is missing. Run "sealane restore --help" for an example');
+  if (key.length > 0 && flags.attestation !== undefined)
+    throw usageError("with --attestation, members give their shares to the node. Leave --key out");
+  const hasPorts = (flags.attestation ?? flags.api ?? flags.node) !== undefined;
+  if (flags.embedded === true && hasPorts)
     throw usageError("--embedded opens no port and has no attestation. Leave those flags out");
+  const { parts, services, ...opening } = await openingOf(io, place, flags);
+  const { ledgerSecrets, serviceCertificate, earlierCertificate } = opening;
+  // A folder may have grown into a service since it made its recovery file.
+  const isFolder = flags.embedded === true || (parts !== undefined && !hasPorts);
   const { prepareRestore } = await import("@sealane/operate");
-  const { readServicePem } = await import("../inputs.js");
-  const { readLedgerSecrets } = await import("../ledger/secrets.js");
-  const serviceCertificate = await readServicePem(inputOf(flags, serviceCert));
-  const ledgerSecrets = (await readLedgerSecrets(secrets))?.list() ?? [];
-  const service = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
+  const prepared = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
+  const service = { ...prepared, earlierCertificate };
   if (dryRun === true || preview === true) {
     await verifyBackup(service, flags.dataDir);
     // A folder keeps the application of its backup.
-    if (flags.embedded !== true)
+    if (!isFolder)
       await checkApp(flags.app, { files: service.backup, last: service.plan.last.seqno, keys: ledgerSecrets });
   }
   // The place may be the directory of a node.
@@ -88,47 +95,96 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
     flags.attestation === undefined
       ? [...(await unknownLoss(place)), ...(await knownLoss(place, service.plan.backedUp))]
       : [];
-  for (const line of [...lines(service.plan, to), ...lost]) {
+  for (const line of [...lines(service.plan, to, isFolder), ...lost]) {
     // With --json, stdout has only the line that describes the node.
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);
   }
-  if (dryRun === true) await requireUnused(flags);
+  if (dryRun === true) await requireUnused(flags.dataDir, isFolder);
   if (dryRun === true || preview === true) return;
-  if (flags.embedded !== true) return runNode(io, flags, async () => service);
-  await (await import("../folder.js")).restoreFolder(flags.dataDir, service);
-  const done = `${flags.dataDir} is ready for \`open\`. Auditors need its new service.pem. Put the keys member0.* back into it`;
-  await io.printLine(json === true ? JSON.stringify({ dataDir: flags.dataDir }) : done);
+  if (!isFolder) return runNode(io, flags, async () => service);
+  const { CERTIFICATES_FILE, restoreFolder } = await import("../ledger/restore-folder.js");
+  await restoreFolder(flags.dataDir, service, parts, services);
+  const hasLater = service.plan.last.seqno < service.plan.backedUp.seqno || (to !== undefined && service.plan.damage);
+  const done = [
+    `${flags.dataDir} is ready for \`open\`${hasLater ? ". Its old backup has later entries, so give it a new place for backups" : ""}`,
+    `give your auditors ${join(flags.dataDir, CERTIFICATES_FILE)}. It checks the reports from before and after the restore`,
+    ...(parts === undefined
+      ? ["put the keys member0.* back into the folder, so that it can make its recovery file"]
+      : []),
+  ];
+  for (const line of json === true ? [JSON.stringify({ dataDir: flags.dataDir })] : done) await io.printLine(line);
+}
+
+/** Finds the secrets that open the backup, and the certificate that says whose it must be. */
+async function openingOf(io: Io, place: string, flags: RestoreFlags) {
+  const { serviceCert, secrets, key = [] } = flags;
+  const { idOf, readServicePem } = await import("../inputs.js");
+  const given = serviceCert === undefined ? undefined : await readServicePem(inputOf(flags, serviceCert));
+  if (key.length === 0) {
+    if (given === undefined) throw usageError("required option '--service-cert <file>' not specified");
+    const ledgerSecrets = (await (await import("../ledger/secrets.js")).readLedgerSecrets(secrets))?.list() ?? [];
+    return {
+      ledgerSecrets,
+      serviceCertificate: given,
+      earlierCertificate: undefined,
+      parts: undefined,
+      services: [given],
+    };
+  }
+  const { readRecoveryParts } = await import("../ledger/recovery-parts.js");
+  const [parts] = (await Promise.all(key.map(readRecoveryParts))).filter((each) => each !== undefined);
+  const { secrets: ledgerSecrets, services } = await (await import("../ledger/recover-secrets.js")).openWithKeys(
+    io,
+    place,
+    key,
+    "--key",
+  );
+  const serviceCertificate = given ?? services.at(-1) ?? parts?.certificate ?? "";
+  // Anyone who can write to the place can make a ledger that the members' keys open.
+  if (given === undefined && parts === undefined) {
+    const what = `only the backup says whose it is. Its service has the fingerprint ${idOf(serviceCertificate)}`;
+    io.warnLine(`sealane: ${what}. Compare that, or add --service-cert.`);
+  }
+  const earlierCertificate = given === undefined ? parts?.certificate : undefined;
+  return { ledgerSecrets, serviceCertificate, earlierCertificate, parts, services };
 }
 
 /** @throws {LedgerError} what the restore itself would find wrong with the backup. */
-async function verifyBackup({ backup, plan, serviceCertificate, ledgerSecrets }: RestoreService, dataDir: string) {
+async function verifyBackup(
+  { backup, plan, type: _, ledgerSecrets, ...certificates }: RestoreService,
+  dataDir: string,
+) {
   const { LedgerSecrets } = await import("@sealane/ledger");
   const { restoreLedger } = await import("@sealane/ledger/backup");
   const { backupDirectory } = await import("@sealane/ledger/files");
   const { nativeSuite: suite } = await import("../inputs.js");
   const secrets = new LedgerSecrets(ledgerSecrets);
-  await restoreLedger(backup, backupDirectory(dataDir), plan, { suite, serviceCertificate, secrets, dryRun: true });
+  await restoreLedger(backup, backupDirectory(dataDir), plan, { suite, ...certificates, secrets, dryRun: true });
 }
 
 /** Only a restore itself can tell whether files in its target are those of an interrupted one. */
-async function requireUnused({ dataDir, embedded }: RestoreFlags): Promise<void> {
+async function requireUnused(dataDir: string, isFolder: boolean): Promise<void> {
   const names = await readdir(dataDir).catch((error: unknown) => {
     if (errorCode(error) !== "ENOENT") throw error;
     return [];
   });
   const isOfLedger = (name: string): boolean => OF_A_NODE.includes(name) || isNumbered(name, "checkpoint", "chunk");
-  const used = names.find((name) => (embedded === true ? !isStrayFile(name) : isOfLedger(name)));
+  const used = names.find((name) => (isFolder ? !isStrayFile(name) : isOfLedger(name)));
   if (used === undefined) return;
   const what = `${dataDir} already has ${safeText(used)}, so the restore may refuse it`;
   throw new CliError(`${what}. Choose a new --data-dir, unless you repeat an interrupted restore`);
 }
 
-function lines({ last, backedUp, keeps, startsAt, damage }: RestorePlan, to: TxId | undefined): string[] {
+function lines(
+  { last, backedUp, keeps, startsAt, damage }: RestorePlan,
+  to: TxId | undefined,
+  isFolder: boolean,
+): string[] {
   const count = backedUp.seqno - last.seqno;
   const what = count === 1 ? "1 entry" : `${count} entries`;
   return [
-    `the service will have everything up to ${formatTxId(last)}`,
+    `the ${isFolder ? "folder" : "service"} will have everything up to ${formatTxId(last)}`,
     ...(count === 0 ? [] : [`lost: ${what} of the backup, up to ${formatTxId(backedUp)}`]),
     ...(damage === undefined ? [] : [`lost: what cannot be read after ${formatTxId(backedUp)} (${damage})`]),
     ...(keeps === undefined || to === undefined
@@ -140,6 +196,8 @@ function lines({ last, backedUp, keeps, startsAt, damage }: RestorePlan, to: TxI
           `missing: the entries 1 to ${startsAt - 1}. Their values stay, but have no history and no proofs without --archive`,
         ]),
     "lost: everything that was written after the last backup",
-    `back again: every user and member that was removed after ${formatTxId(last)}. Remove them once more`,
+    ...(isFolder
+      ? []
+      : [`back again: every user and member that was removed after ${formatTxId(last)}. Remove them once more`]),
   ];
 }

@@ -3,7 +3,7 @@ import { nativeKeyWrapping } from "@sealane/crypto/native";
 import { LedgerError } from "@sealane/ledger";
 import { type RecoveredSecrets, readRecovery, recoverSecrets } from "@sealane/ledger/recovery";
 import { openLedgerFiles } from "@sealane/operate/store";
-import { hex } from "@sealane/wire";
+import { equalBytes, hex } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readPrivateEncryptionKey } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -14,28 +14,51 @@ export interface RecoverFlags {
   readonly out: string;
 }
 
-/** @throws {CliError} when not all secrets can be recovered, or when the file `out` exists. */
-export async function recover(io: Io, directory: string, flags: RecoverFlags): Promise<void> {
-  const { ledger, snapshots } = await openLedgerFiles(directory);
-  let damage: string | undefined;
-  const records = await readRecovery(ledger, nativeSuite, snapshots, (entry, { message }) => {
-    damage = `the ledger cannot be read from entry ${entry} on`;
-    // The key of a later member fits no earlier share, and that error must not hide this one.
-    io.warnLine(`entry ${entry} is unreadable, so only the members from before it count: ${message}`);
-  });
-  const encrypted = [...records.shares.encryptedShares.values()];
+export interface OpenedBackup extends RecoveredSecrets {
+  /** Set if later secrets may be missing. */
+  readonly damage: string | undefined;
+  /** The service certificates (PEM) that the entries name, in order. Nothing has verified them. */
+  readonly services: readonly string[];
+}
+
+/**
+ * Opens a ledger with the private keys of its members. The secrets stay in memory.
+ * @param flag - The flag that has named the keys.
+ * @throws {CliError}
+ */
+export async function openWithKeys(
+  io: Io,
+  place: string,
+  paths: readonly string[],
+  flag: string,
+): Promise<OpenedBackup> {
+  const keys = new Map<string, Uint8Array>();
   const shares: Uint8Array[] = [];
-  for (const path of new Set(flags.encryptionKey)) shares.push(await shareOf(path, encrypted));
-  let recovered: RecoveredSecrets;
   try {
-    recovered = recoverSecrets(nativeSuite, records, shares);
+    // A wrong file shows before the whole ledger is read.
+    for (const path of new Set(paths)) keys.set(path, await readPrivateEncryptionKey(path));
+    const { ledger, snapshots } = await openLedgerFiles(place);
+    let damage: string | undefined;
+    const records = await readRecovery(ledger, nativeSuite, snapshots, (entry, { message }) => {
+      damage = `the ledger cannot be read from entry ${entry} on`;
+      // The key of a later member fits no earlier share, and that error must not hide this one.
+      io.warnLine(`entry ${entry} is unreadable, so only the members from before it count: ${message}`);
+    });
+    const encrypted = [...records.shares.encryptedShares.values()];
+    for (const [path, key] of keys) shares.push(shareOf(path, key, encrypted));
+    const distinct = shares.filter((share, index) => shares.findIndex((each) => equalBytes(each, share)) === index);
+    return { ...recoverSecrets(nativeSuite, records, distinct), damage, services: records.services ?? [] };
   } catch (cause) {
     if (!(cause instanceof LedgerError) || cause.code !== "bad-share") throw cause;
-    throw new CliError(`${cause.message}. Add the --encryption-key of more members`, { cause });
+    throw new CliError(`${cause.message}. Add the ${flag} of more members`, { cause });
   } finally {
-    for (const share of shares) nativeSuite.wipe(share);
+    for (const secret of [...keys.values(), ...shares]) nativeSuite.wipe(secret);
   }
-  const { secrets, openFrom } = recovered;
+}
+
+/** @throws {CliError} when not all secrets can be recovered, or when the file `out` exists. */
+export async function recover(io: Io, directory: string, flags: RecoverFlags): Promise<void> {
+  const { secrets, openFrom, damage } = await openWithKeys(io, directory, flags.encryptionKey, "--encryption-key");
   const text = JSON.stringify(secrets.map(({ from, key }) => ({ from_seqno: from, key: hex(key) })));
   // Nobody may take a part for all secrets, and a run after the repair needs the name.
   const out = damage === undefined ? flags.out : `${flags.out}.incomplete`;
@@ -56,17 +79,12 @@ export async function recover(io: Io, directory: string, flags: RecoverFlags): P
     );
 }
 
-async function shareOf(path: string, encrypted: readonly Uint8Array[]): Promise<Uint8Array> {
-  const key = await readPrivateEncryptionKey(path);
-  try {
-    for (const share of encrypted) {
-      const opened = nativeKeyWrapping.unwrap(key, share);
-      if (opened !== undefined) return opened;
-    }
-  } finally {
-    nativeSuite.wipe(key);
+function shareOf(path: string, key: Uint8Array, encrypted: readonly Uint8Array[]): Uint8Array {
+  for (const share of encrypted) {
+    const opened = nativeKeyWrapping.unwrap(key, share);
+    if (opened !== undefined) return opened;
   }
   throw new CliError(
-    `"${path}" decrypts no share of this ledger. Use the private encryption key of one of its members`,
+    `"${path}" decrypts no share of this ledger. Use its recovery file, or the private encryption key of one of its members`,
   );
 }

@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { NodeError, type NodeEvent } from "@sealane/node";
 import { DataDir, entriesText, type RepairedFiles, repairFiles } from "@sealane/node/internal";
 import { checkLedger } from "@sealane/operate";
+import { folderKeyProblem } from "@sealane/operate/folder-backup/internal";
 import { lossIn } from "@sealane/operate/internal";
 import { openStore } from "@sealane/operate/store";
 import { safeText } from "@sealane/wire";
 import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
-import { folderKeyProblem } from "./folder-key.js";
 import { failuresOf } from "./verify.js";
 
 /** @throws {CliError} unless every file is whole afterwards. */
