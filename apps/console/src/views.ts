@@ -26,7 +26,7 @@ export interface Answers {
   /** Takes `map`, and optionally `prefix`, `caller`, `since`, `until` and `next`. */
   readonly changes: Page<Transaction>;
   /** Optionally takes `prefix`, `caller`, `since`, `until` and `next`. The newest comes first. */
-  readonly events: Page<Event>;
+  readonly events: Page<Event | Restore>;
   /** Takes `map`, `key` and `at`. */
   readonly proof: Evidence;
   /** Takes `map`, and optionally `prefix`, `since` and `until`. */
@@ -152,6 +152,13 @@ export interface Caller extends Shown {
 
 export interface Event extends Stamp, Summary {
   readonly key: Key;
+}
+
+/** Events between its two times may be lost. */
+export interface Restore {
+  readonly txId: string;
+  readonly from: number;
+  readonly to: number;
 }
 
 export interface Change extends Stamp {

@@ -1,5 +1,5 @@
 /** Lists appended events for the page. */
-import type { AppendedEvent } from "@sealane/client";
+import type { AppendedEvent, EventsOptions } from "@sealane/client";
 import { writeJson } from "@sealane/wire/api";
 import type * as views from "../views.js";
 import type { LinkedClient } from "./link.js";
@@ -9,7 +9,10 @@ import { shownCaller, shownKey, summaryOf } from "./shown.js";
 
 const EVENTS_PER_PAGE = 50;
 
-export async function listEvents(client: LinkedClient, { fields, signal }: Question): Promise<views.Page<views.Event>> {
+export async function listEvents(
+  client: LinkedClient,
+  { fields, signal }: Question,
+): Promise<views.Page<views.Event | views.Restore>> {
   const { caller, prefix, next: after } = fields;
   // The extra event shows that there is another page.
   const asked = {
@@ -21,12 +24,14 @@ export async function listEvents(client: LinkedClient, { fields, signal }: Quest
     limit: EVENTS_PER_PAGE + 1,
     signal,
   };
-  const items: views.Event[] = [];
-  let last: string | null = null;
-  for await (const event of client.events?.(asked) ?? []) {
-    if (items.length === EVENTS_PER_PAGE) return { items, next: last };
-    items.push(shownEvent(event));
-    last = event.key;
+  const items: (views.Event | views.Restore)[] = [];
+  const onRestore: EventsOptions["onRestore"] = ({ txId, from, to }) =>
+    void items.push({ txId, from: Date.parse(from), to: Date.parse(to) });
+  let [count, last, shown]: [number, string | null, number] = [0, null, 0];
+  for await (const event of client.events?.({ ...asked, onRestore }) ?? []) {
+    // A restore after the last event of this page begins the next one.
+    if (count === EVENTS_PER_PAGE) return { items: items.slice(0, shown), next: last };
+    [count, last, shown] = [count + 1, event.key, items.push(shownEvent(event))];
   }
   return { items, next: null };
 }

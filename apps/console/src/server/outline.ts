@@ -23,7 +23,7 @@ async function findsEvent({ client }: Link, signal: AbortSignal): Promise<boolea
   // Another application may use the path of events for something else.
   const { maps } = await listMaps(client, signal);
   if (!maps.some(({ name }) => name === "records")) return false;
-  const first = await client.events?.({ limit: 1, signal }).next();
+  const first = await client.events?.({ limit: 1, signal, onRestore() {} }).next();
   return first?.done === false;
 }
 

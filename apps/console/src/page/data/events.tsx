@@ -78,30 +78,39 @@ export function Events() {
         </p>
       )}
       <EvidenceView of={reported === searches || report.problem !== undefined ? report : {}} />
-      <UnverifiedNote of={events.answer} />
+      <UnverifiedNote of={events.answer?.filter((item) => "key" in item)} />
       <ol class="events" aria-label="Events">
-        {events.answer?.map((event) => (
-          <li key={event.key.id}>
-            <div class="about">
-              <p>
-                <strong>
-                  <Time ms={event.time} />
-                </strong>
+        {events.answer?.map((event) =>
+          !("key" in event) ? (
+            <li key={event.txId} class="restore">
+              <p class="notice">
+                The ledger was restored here. Events from <Time ms={event.from} /> to <Time ms={event.to} /> may be
+                missing.
               </p>
-              <p class="who">
-                <Caller caller={event.caller} />
-              </p>
-              <p class="key">
-                <KeyButton name={event.key} onOpen={({ id }) => changeView({ key: id })}>
-                  <span class="word"> · Proof</span>
-                </KeyButton>
-              </p>
-            </div>
-            <div>
-              <ValueSummary of={event} />
-            </div>
-          </li>
-        ))}
+            </li>
+          ) : (
+            <li key={event.key.id}>
+              <div class="about">
+                <p>
+                  <strong>
+                    <Time ms={event.time} />
+                  </strong>
+                </p>
+                <p class="who">
+                  <Caller caller={event.caller} />
+                </p>
+                <p class="key">
+                  <KeyButton name={event.key} onOpen={({ id }) => changeView({ key: id })}>
+                    <span class="word"> · Proof</span>
+                  </KeyButton>
+                </p>
+              </div>
+              <div>
+                <ValueSummary of={event} />
+              </div>
+            </li>
+          ),
+        )}
       </ol>
       <ListEnd of={events} empty="No event fits." further="Show older events" />
       {subject && <History name={undefined} subject={subject} onClose={() => changeView({ key: undefined })} />}
