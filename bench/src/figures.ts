@@ -81,6 +81,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const audit = await read<Report>("audit");
   const growth = await read<Report>("growth");
   const embedded = await read<Report>("embedded");
+  const backup = await read<Report>("backup");
   const large = await read<Report>("large");
   const log = await read<Report>("log");
   const cache = await read<Report>("cache");
@@ -99,6 +100,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
       ],
     ],
     ["embedded", [embedded.conditions, ...verdictTable(verdictsOf(embedded))]],
+    ["backup", [backup.conditions, ...verdictTable(verdictsOf(backup))]],
     ["large", [large.conditions, ...verdictTable(verdictsOf(large))]],
     ["log", [log.conditions, ...verdictTable(verdictsOf(log))]],
     ["cache", [cache.conditions, ...verdictTable(verdictsOf(cache))]],

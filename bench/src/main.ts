@@ -6,6 +6,7 @@ import { benchAudit } from "./audit/index.js";
 import { benchCache } from "./cache/index.js";
 import { benchCatchUp } from "./catch-up/index.js";
 import { benchChannel } from "./channel/index.js";
+import { benchBackup } from "./embedded/backup.js";
 import { benchEmbedded } from "./embedded/index.js";
 import { benchLarge } from "./embedded/large.js";
 import { benchLog } from "./embedded/log.js";
@@ -93,6 +94,11 @@ bench("embedded", "a ledger inside one program beside SQLite")
   .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
   .action((options: Options & { readonly project: string }) =>
     print(benchEmbedded(options.quick, options.project), options),
+  );
+bench("backup", "lone appends to a folder, with and without its backup")
+  .requiredOption("--project <dir>", "a folder in which sealane is installed")
+  .action((options: Options & { readonly project: string }) =>
+    print(benchBackup(options.quick, options.project), options),
   );
 bench("large", "a ledger with ten million events beside SQLite; it takes one or two hours and 30 GB")
   .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
