@@ -17,7 +17,16 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
     group("Build", docs("embedded", "applications", "audit-log", "audit-log-database", "append"), false),
     group(
       "Operate",
-      docs("operations", "planned-changes", "troubleshooting", "disasters", "console", "upgrading", "attestation"),
+      docs(
+        "operations",
+        "planned-changes",
+        "troubleshooting",
+        "backup",
+        "disasters",
+        "console",
+        "upgrading",
+        "attestation",
+      ),
       false,
     ),
     group("Prove", docs("auditor", "witnesses"), false),
