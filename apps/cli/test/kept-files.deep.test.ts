@@ -155,7 +155,7 @@ test("a restore is named, and its ledger and backup give proofs without a servic
   const spanning = await command(["proof", "export", ...EVER, "--out", at("spanning"), ...service]);
   expect(spanning).toMatchObject({ code: 1, err: expect.stringMatching(/a restore may have lost changes/) });
   expect(spanning.out[0]).toBe(
-    "The period may lack changes that a recovery has lost: 3 changes (asserted by the operators)",
+    "The period may be incomplete because of a recovery or restore: 3 changes (asserted by the operators)",
   );
   const { recoveries } = await verdictOf(at("spanning"), ...trust);
   expect(recoveries).toMatchObject([{ basis: "ledger" }]);

@@ -86,5 +86,5 @@ test("a ledger whose time is ahead is reported, until a restore cuts the late en
   const { out } = await command(["verify", at("true.html"), ...node.trust]);
   // What was cut off was written before the restore, however old the last kept entry is.
   expect(Date.parse(/ to (\S+Z) may be missing/.exec(out.join())?.[1] ?? "")).toBeGreaterThanOrEqual(stoppedMs);
-  expect(out.join()).toMatch(/^The period may lack changes that a recovery has lost: 2 changes \(/);
+  expect(out.join()).toMatch(/^The period may be incomplete because of a recovery or restore: 2 changes \(/);
 }, 240_000);

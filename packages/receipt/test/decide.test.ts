@@ -21,7 +21,7 @@ test.each([
   ["a period, recorded", policyText("quorum a"), "good", "(witnessed)"],
   ["a prefix, plain", undefined, "asserted", "(asserted by the operators)"],
   ["a prefix, plain", policyText("quorum a"), "bad", "does not reach the level witnessed"],
-  ["a period with a recovery, recorded", policyText("quorum a"), "open", "a recovery has lost"],
+  ["a period with a recovery, recorded", policyText("quorum a"), "open", "because of a recovery"],
   ["a period, recorded", "my shopping list", "bad", "The file was not checked"],
 ])("%s has its colour and its headline (%#)", async (name, policy, tone, title) => {
   expect(await decided(named(name), policy)).toMatchObject({ tone, title: expect.stringContaining(title) });
@@ -37,7 +37,7 @@ test("with the certificate that it brought, no file is green", async () => {
 test("the title says that a file is incomplete, also before the reader has chosen a certificate", async () => {
   const shown = async (evidence) => decide(await packed(evidence, service), { carried: servicePem });
   expect((await shown(named("a period with a recovery, recorded"))).title).toMatch(
-    /^Not yet checked.*may lack changes/,
+    /^Not yet checked.*may be incomplete/,
   );
   const log = named("an audit log, recorded");
   const lines = log.lines.map((line) => (line.startsWith('{"salt"') ? "{}" : line));

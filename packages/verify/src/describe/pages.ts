@@ -121,7 +121,7 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
   let state = isOver ? "is complete" : "is complete so far";
   if (hasOlder || about.doubt || !isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
-  else if (hasOpenRecovery(facts, checked)) state = "may lack changes that a recovery has lost";
+  else if (hasOpenRecovery(facts, checked)) state = "may be incomplete because of a recovery or restore";
   else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
   else if (levelOfPages(facts, checked.isWitnessed === true) === "unconfirmed") state = "may not be complete";
   const count = `${counted(changes, "change")}${prefix.length > 0 ? ` of keys with the prefix ${about.name}` : ""}`;
@@ -151,7 +151,7 @@ export function describeState(facts: StateFacts, checked: Checked = {}): Descrip
   let state = "is complete";
   if (older > 0) state = "is not complete";
   else if (about.doubt || !isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
-  else if (hasOpenRecovery(facts, checked)) state = "may lack changes that a recovery has lost";
+  else if (hasOpenRecovery(facts, checked)) state = "may be incomplete because of a recovery or restore";
   const count = `${counted(keys, "key")}${prefix.length > 0 ? ` with the prefix ${about.name}` : ""}`;
   const unless =
     facts.mayOmitRecoveries && state === "is complete" ? ", unless an earlier restore has lost writes" : "";
