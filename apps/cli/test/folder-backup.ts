@@ -156,10 +156,11 @@ export async function killAtRandom(seed: number, rounds: number, place?: string,
       if (how === "both") setTimeout(() => child.kill("SIGKILL"), delayMs);
     }
     const [code, signal] = await ended;
-    expect({ code: signal ?? code, stderr: (await stderr).join("") }).toEqual({
-      code: signal === "SIGKILL" ? signal : 0,
-      stderr: "",
-    });
+    expect(signal ?? code).toBe(signal === "SIGKILL" ? signal : 0);
+    // A kill before the first checkpoint of the page file makes the next program build that again.
+    expect(
+      (await stderr).join("").replace(/^.* builds pages\.cache, because it is missing.*\n(\(Use .*\n)?/gm, ""),
+    ).toBe("");
     if (code === 0) promised = Math.max(promised, own);
   }
 
