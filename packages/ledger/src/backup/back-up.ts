@@ -23,6 +23,9 @@ import { isCopy } from "./same-entries.js";
 const ATTEMPTS = 5;
 const NODE_IS_BAD = "the ledger of this node is not valid";
 const OTHER_CERTIFICATE = "this node does not fit the service certificate, which may be an old one";
+const TAKEN =
+  "a ledger with another service key has continued this backup, such as a restored copy of this one. Keep that backup. " +
+  "Stop one of the two ledgers, and choose a new place if this one is to continue";
 
 /** The files of a node that a backup reads. It needs none of the node's keys. */
 export interface BackupSource {
@@ -257,10 +260,12 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
     });
   if (before === undefined) await place.write(checkpointFile(firstCheckpoint(options.serviceCertificate)));
   for (const file of newFiles) await place.write(file);
-  for (const chunks of earlier.slice(0, -1)) await copyEarlier(chunks);
-
   // The checkpoint says nothing about a file that the place had lost, and has now got again.
   const after = (run.after?.seqno ?? 0) <= (names.chunks.at(-1)?.last ?? 0) ? run.after : undefined;
+  // The beginning may be long, so it comes last, unless the check needs it.
+  const needed = after === run.after ? earlier.length - 1 : earlier.length;
+  for (const chunks of earlier.slice(0, needed)) await copyEarlier(chunks);
+
   const contents = backupContents(place);
   const isNew = new Set(newFiles.map(({ name }) => name));
   const isChecked = ({ name }: LedgerFile): boolean => after === undefined || isNew.has(`${SNAPSHOTS_FOLDER}${name}`);
@@ -278,7 +283,7 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
       if (errorCode(error) !== "ENOENT") warnings.push(`the backup has no note of its end: ${errorMessage(error)}`);
     });
   }
-  await copyEarlier(earlier.at(-1));
+  await copyEarlier(earlier[needed]);
   return { written, last: lastSigned, now: readNames((await place.files()).map(({ name }) => name)) };
 }
 
@@ -299,6 +304,8 @@ async function checkPlace(
   options: BackupOptions,
 ): Promise<ReturnType<typeof accepted>> {
   const result = await verify(backupContents(place).ledger, snapshots, after, options);
+  // Advice to remove files would destroy the only backup of the other ledger.
+  if (!result.ok && result.code === "other-service") throw new LedgerError(result.code, TAKEN);
   // The verifier knows a tail by the name of an open chunk.
   const tail = result.ok ? undefined : currentTail(readNames((await place.files()).map(({ name }) => name)));
   if (result.ok || tail === undefined || result.at.file !== openChunkName(tail.first))

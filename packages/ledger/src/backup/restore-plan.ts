@@ -1,6 +1,7 @@
 /** Finds where a restored ledger will end (docs/spec/ledger.md §11.3). It verifies nothing. */
 import { formatTxId, type TxId, WireError } from "@sealane/wire";
 import { type ChunkFile, entriesFrom, orderChunks } from "../chunks/chunk-walk.js";
+import type { LedgerSource } from "../chunks/ledger-source.js";
 import { readFrame } from "../entry/entry-frame.js";
 import { isSignatureEntry } from "../entry/is-signature-entry.js";
 import { LedgerError } from "../errors.js";
@@ -50,10 +51,18 @@ export async function planRestore(place: Pick<BackupPlace, "files">, to?: TxId):
   }
   if (start === 1) return plan;
   if (names.snapshots.some(isBase)) return { ...plan, startsAt: start };
-  throw new LedgerError(
-    "no-snapshot",
-    `the backup starts with entry ${start}, and no snapshot has the state up to ${formatTxId(plan.last)}. Choose a later transaction`,
-  );
+  const what = `the backup starts with entry ${start}, and no snapshot has the state up to ${formatTxId(plan.last)}`;
+  const advice = to === undefined ? "Put its first files back, or use another backup" : "Choose a later transaction";
+  throw new LedgerError("no-snapshot", `${what}. ${advice}`);
+}
+
+/** The last signature before an entry. A restore can end there if that entry is damaged. */
+export async function signatureBefore(ledger: LedgerSource, seqno: number): Promise<TxId | undefined> {
+  for (const chunk of orderChunks(await ledger.files()).toReversed()) {
+    const { before } = chunk.first < seqno ? await signaturesAround(chunk, seqno - 1) : {};
+    if (before !== undefined) return before;
+  }
+  return undefined;
 }
 
 async function endOf(chunks: readonly ChunkFile[], to: TxId | undefined): Promise<RestorePlan> {

@@ -3,7 +3,7 @@
  * service from it (docs/spec/ledger.md §11.3).
  */
 import type { CryptoSuite } from "@sealane/crypto";
-import { errorCode } from "@sealane/wire";
+import { errorCode, formatTxId } from "@sealane/wire";
 import { asOpenChunk, orderChunks } from "../chunks/chunk-walk.js";
 import type { LedgerFile, LedgerSource } from "../chunks/ledger-source.js";
 import { SignatureChecker } from "../entry/check-signature.js";
@@ -14,7 +14,7 @@ import { chunkNamed, LEDGER_FOLDER, openChunkName, parseSnapshotName, SNAPSHOTS_
 import { verifyLedger } from "../verify/verify-ledger.js";
 import { firstEntries } from "./committed-part.js";
 import { type BackupContents, type BackupPlace, filesIn, renamed } from "./place.js";
-import type { RestorePlan } from "./restore-plan.js";
+import { type RestorePlan, signatureBefore } from "./restore-plan.js";
 import { readablePart } from "./restore-source.js";
 import { hasEntriesOf, isCopy, sharedFile } from "./same-entries.js";
 
@@ -23,8 +23,7 @@ const VIEWS_AHEAD_MAX = 1_000_000;
 /** These codes often mean that the backup is good, and that the user has given an old file. */
 const ADVICE: Readonly<Record<string, string>> = {
   "other-service": "Check that the service certificate is the newest one",
-  "bad-tag":
-    "Check that the secrets are from this backup, and as new as it is. If they are, that entry is damaged. Then restore up to the signature before it",
+  "bad-tag": "That entry is damaged, unless you have given secrets that are older than this backup, or from another",
 };
 const BAD_SNAPSHOT = "If that snapshot is damaged, move it away, and try again";
 
@@ -189,10 +188,13 @@ async function verifyAll(
     );
   }
   const { at, code, message } = result;
-  const advice = [
-    ADVICE[code] ?? [],
-    code !== "other-service" && parseSnapshotName(at.file) ? BAD_SNAPSHOT : [],
-  ].flat();
+  const advice = [ADVICE[code] ?? []].flat();
+  if (code !== "other-service") {
+    const isSnapshot = parseSnapshotName(at.file) !== undefined;
+    const good = isSnapshot ? undefined : await signatureBefore(ledger, at.seqno);
+    if (isSnapshot) advice.push(BAD_SNAPSHOT);
+    if (good !== undefined) advice.push(`To accept the loss of all later entries, restore up to ${formatTxId(good)}`);
+  }
   const what = `the backup cannot be used: ${at.file}, entry ${at.seqno}: ${message}`;
   throw new LedgerError(code, [what, ...advice].join(". "));
 }

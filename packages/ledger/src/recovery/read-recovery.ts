@@ -74,8 +74,11 @@ export async function readRecovery(
     if (!isDamage || onDamage === undefined || shares === undefined) throw error;
     onDamage(next, error);
   }
-  if (shares === undefined || historical.size === 0)
-    throw new LedgerError("no-shares", "the ledger has no recovery shares: its members had no encryption keys");
+  if (shares === undefined || historical.size === 0) {
+    const isCut = next === start || (start > 1 && earlier === undefined);
+    const why = isCut ? "the files with its first entries are missing" : "its members had no encryption keys";
+    throw new LedgerError("no-shares", `the ledger has no recovery shares: ${why}`);
+  }
   return { shares, historical, services };
 }
 

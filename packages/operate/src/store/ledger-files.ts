@@ -25,6 +25,7 @@ export async function openLedgerFiles(given: string): Promise<LedgerFiles> {
   const isBucket = location.startsWith("s3:");
   const backup = isBucket || (await isDirectory(location)) ? await backupIn(await openOwnStore(location)) : undefined;
   if (isBucket && backup !== undefined) return { ...backup, directories: {} };
+  if (isBucket) throw new OperateError("no-ledger", `"${location}" has no backup. Check the bucket and the prefix`);
   if (!(await isDirectory(location))) throw new OperateError("no-ledger", `"${location}" is not a directory`);
   const ledger = (await hasChunks(location)) ? location : join(location, NODE_FILES.ledger);
   const snapshots = await firstDirectory(
