@@ -61,7 +61,7 @@ test("after a restore that has lost an event, the others keep their time stamps"
 
   const restored = await open(at("new"));
   onTestFinished(() => restored.close());
-  expect((await restored.append("new")).key).toBe("0000000003");
+  expect((await restored.append("new")).key).toMatch(/^0000000003-[0-9a-f]{8}$/);
   const checkpoints = { log: await openLogSource(at("ledger/log")) };
   await writeFile(at("report.html"), await restored.report({ from, to, checkpoints }));
   const trust = ["--service-cert", at("new/service.pem"), "--timestamp-ca", authority.rootFile];
@@ -119,7 +119,7 @@ test("commands use a folder with and without its program, and after a restore", 
   const confirm = ["verify", at("first.json"), "--service-cert", at("ledger/service.pem"), "--with", at("ledger")];
   await run(0, "put", "b", "3", ...folder);
   const key = at("ledger/member0.encryption.private.pem");
-  expect(await run(0, "backup", at("backup"), ...folder)).toContain(key);
+  expect(await run(0, "backup", at("backup"), ...folder)).toContain(at("ledger/recovery-key.pem"));
   await run(0, "ledger", "recover-secrets", at("backup"), "--encryption-key", key, "--out", at("secrets"));
   await run(0, ...confirm, "--secrets", at("secrets"));
 

@@ -1,7 +1,7 @@
 /** `sealane restore`: recovers a service from a backup. */
 
 import { readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { join, resolve, sep } from "node:path";
 import type { RestorePlan } from "@sealane/ledger/backup";
 import { isNumbered, NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RestoreService } from "@sealane/node";
@@ -64,6 +64,8 @@ export function addRestore(program: Command, io: Io): void {
     .addOption(new Option("--preview", "the older name of --dry-run").hideHelp())
     .addHelpText("after", "\nExample:\n  $ sealane restore /mnt/backup --key recovery-key.pem --data-dir ledger")
     .action((place: string, flags: RestoreFlags) => restoreNode(io, place, flags));
+  // A dry run needs none.
+  command.options.find(({ long }) => long === "--data-dir")?.makeOptionMandatory(false);
 }
 
 export async function restoreNode(io: Io, place: string, flags: RestoreFlags): Promise<void> {
@@ -73,6 +75,11 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
     throw usageError('--key <file> is missing. Run "sealane restore --help" for an example');
   if (key.length > 0 && flags.attestation !== undefined)
     throw usageError("with --attestation, members give their shares to the node. Leave --key out");
+  const hasTarget = flags.dataDir !== undefined;
+  if (!hasTarget && dryRun !== true && preview !== true)
+    throw usageError('--data-dir <dir> is missing. Run "sealane restore --help" for an example');
+  if (hasTarget && `${resolve(flags.dataDir)}${sep}`.startsWith(`${resolve(place)}${sep}`) && key.length > 0)
+    throw usageError("--data-dir lies in the backup, which would then have the keys that open it. Choose another one");
   const hasPorts = (flags.attestation ?? flags.api ?? flags.node) !== undefined;
   if (flags.embedded === true && hasPorts)
     throw usageError("--embedded opens no port and has no attestation. Leave those flags out");
@@ -84,7 +91,7 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const prepared = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
   const service = { ...prepared, earlierCertificate };
   if (dryRun === true || preview === true) {
-    await verifyBackup(service, flags.dataDir);
+    await verifyBackup(service);
     // A folder keeps the application of its backup.
     if (!isFolder)
       await checkApp(flags.app, { files: service.backup, last: service.plan.last.seqno, keys: ledgerSecrets });
@@ -100,7 +107,7 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);
   }
-  if (dryRun === true) await requireUnused(flags.dataDir, isFolder);
+  if (dryRun === true && hasTarget) await requireUnused(flags.dataDir, isFolder);
   if (dryRun === true || preview === true) return;
   if (!isFolder) return runNode(io, flags, async () => service);
   const { CERTIFICATES_FILE, restoreFolder } = await import("../ledger/restore-folder.js");
@@ -151,16 +158,13 @@ async function openingOf(io: Io, place: string, flags: RestoreFlags) {
 }
 
 /** @throws {LedgerError} what the restore itself would find wrong with the backup. */
-async function verifyBackup(
-  { backup, plan, type: _, ledgerSecrets, ...certificates }: RestoreService,
-  dataDir: string,
-) {
+async function verifyBackup({ backup, plan, type: _, ledgerSecrets, ...certificates }: RestoreService) {
   const { LedgerSecrets } = await import("@sealane/ledger");
   const { restoreLedger } = await import("@sealane/ledger/backup");
   const { backupDirectory } = await import("@sealane/ledger/files");
   const { nativeSuite: suite } = await import("../inputs.js");
   const secrets = new LedgerSecrets(ledgerSecrets);
-  await restoreLedger(backup, backupDirectory(dataDir), plan, { suite, ...certificates, secrets, dryRun: true });
+  await restoreLedger(backup, backupDirectory("unused"), plan, { suite, ...certificates, secrets, dryRun: true });
 }
 
 /** Only a restore itself can tell whether files in its target are those of an interrupted one. */
@@ -172,7 +176,7 @@ async function requireUnused(dataDir: string, isFolder: boolean): Promise<void> 
   const isOfLedger = (name: string): boolean => OF_A_NODE.includes(name) || isNumbered(name, "checkpoint", "chunk");
   const used = names.find((name) => (isFolder ? !isStrayFile(name) : isOfLedger(name)));
   if (used === undefined) return;
-  const what = `${dataDir} already has ${safeText(used)}, so the restore may refuse it`;
+  const what = `the backup is good, but the restore may refuse ${dataDir}, which already has ${safeText(used)}`;
   throw new CliError(`${what}. Choose a new --data-dir, unless you repeat an interrupted restore`);
 }
 
