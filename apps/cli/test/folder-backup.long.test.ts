@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { open } from "@sealane/embedded";
 import { openPublisher, startWitness } from "@sealane/operate";
 import { need, program } from "@sealane/tidy/programs";
+import { serve } from "@sealane/tidy/s3";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startAuthority } from "../../../packages/embedded/test/authority.js";
 import { all, warnings } from "../../../packages/embedded/test/support.js";
@@ -224,4 +225,59 @@ test("after a restore to an earlier point, the old place is refused and stays wh
   await use((ledger) => ledger.append(2), { backup: at("second") }, "earlier");
   expect(await restore("whole")).toMatchObject({ code: 0 });
   expect((await command(["events", "--data-dir", at("whole")])).out).toHaveLength(2);
+});
+
+test("the daily run replaces damaged files of the backup", LONG, async () => {
+  const { at, use, heard } = await newLedger();
+  await use(async (ledger) => {
+    for (let count = 0; count < 12; count++) await ledger.append("x".repeat(500_000));
+  });
+  await use((ledger) => ledger.append(1));
+  const tried = () => command(["restore", at("backup"), "--key", at("kept.pem"), "--dry-run"]);
+  for (const name of await readdir(at("backup/ledger"))) {
+    const bytes = await readFile(at(`backup/ledger/${name}`));
+    await writeFile(at(`backup/ledger/${name}`), bytes.fill(7, bytes.length >> 1, (bytes.length >> 1) + 4));
+  }
+  expect(await tried()).toMatchObject({ code: 1 });
+  vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 25 * 3_600_000, shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  await use(() => {});
+  expect(await tried()).toMatchObject({ code: 0, err: "" });
+  expect(heard.join()).toMatch(/had a damaged ledger\/tail_.*had a damaged ledger\/ledger_1-/);
+});
+
+test("a restore names the last point before a damaged entry, and the place stays free of keys", LONG, async () => {
+  const { at, use, restore, first } = await newLedger();
+  expect(await restore("backup/inside")).toMatchObject({ code: 2, err: expect.stringContaining("lies in the backup") });
+  await use((ledger) => ledger.append("x".repeat(100_000)));
+  const path = at(`backup/ledger/${(await readdir(at("backup/ledger")))[0]}`);
+  await writeFile(path, (await readFile(path)).fill(7, 50_000, 50_004));
+  const [, to] = /restore up to (\d+\.\d+)/.exec((await restore("restored")).err);
+  expect(await restore("restored", "--to", to)).toMatchObject({ code: 0 });
+  expect((await command(["events", "--data-dir", at("restored")])).out).toEqual([expect.stringContaining(first.key)]);
+  await rm(path);
+  expect((await restore("again")).err).not.toContain("had no encryption keys");
+});
+
+test("if a restored copy takes the place, nothing advises to destroy the writes of either", LONG, async () => {
+  const { at, use, restore } = await newLedger();
+  const real = await open(at("ledger"), { backup: at("backup") });
+  await real.backupStatus();
+  expect(await restore("drill")).toMatchObject({ code: 0 });
+  await use((ledger) => ledger.append("drill"), {}, "drill");
+  await real.append("real");
+  const taken = expect.stringMatching(/such as a restored copy of this one\. Keep that backup/);
+  await expect(real.close()).rejects.toMatchObject({ code: "backup-failed", message: taken });
+  expect(await command(["backup", at("backup"), "--data-dir", at("ledger")])).toMatchObject({ code: 1, err: taken });
+  await expect(use(() => {})).rejects.toThrow(/each has entries that the other lacks.*To lose them/);
+});
+
+test("a program ends although its bucket never answers", LONG, async () => {
+  const { host } = await serve(() => {});
+  const env = { AWS_ENDPOINT_URL: `http://${host}`, AWS_ACCESS_KEY_ID: "a", AWS_SECRET_ACCESS_KEY: "b" };
+  const { at, start } = await newProject("s3://backups/ledger", { ...env, AWS_REGION: "us-east-1" });
+  await (await open(at("ledger"))).close();
+  const child = start("await ledger.append(1);", "timeoutMs: 3000,");
+  onTestFinished(() => void child.kill("SIGKILL"));
+  expect(await finished(child)).toMatchObject({ code: 0, stderr: expect.stringContaining("may lack them") });
 });

@@ -28,6 +28,8 @@ const BEHIND_MS_MAX = 60_000;
 const REPEAT_MS = 3_600_000;
 /** An existing folder opens without its backup after this time. */
 const LOOK_MS_MAX = 5_000;
+/** `status` asks the store whether the backup is still there, but no more often than this. */
+const LOOK_EVERY_MS = 60_000;
 const IN_USE_PAUSE_MS = 50;
 
 export interface BackupStatus {
@@ -36,7 +38,7 @@ export interface BackupStatus {
   /** Whether it has all that the folder has now, and its last run has succeeded. */
   readonly isCurrent: boolean;
   /** Why its last run has failed. That is also a warning of the process. */
-  readonly error: Error | undefined;
+  readonly error: string | undefined;
 }
 
 export class Backups {
@@ -51,10 +53,12 @@ export class Backups {
   #cancelLast: (() => void) | undefined;
   #keeping: Promise<void> | undefined;
   #logError: FolderError | undefined;
-  #running: Promise<unknown> | undefined;
+  #running: Promise<void> | undefined;
   #error: FolderError | undefined;
   #failures = 0;
   #notBeforeMs = 0;
+  /** When this handle last began a run. */
+  #lookedMs = Number.NEGATIVE_INFINITY;
   /** Since when the backup has not moved, although it lacks something. */
   #stuck: { readonly seqno: number; readonly sinceMs: number } | undefined;
   /** Undefined if `Checkpoints` keeps the log. Otherwise, what the log looked like last. */
@@ -78,7 +82,7 @@ export class Backups {
    */
   async requireSameHistory(hasLedger: boolean): Promise<void> {
     const limitMs = hasLedger ? Math.min(LOOK_MS_MAX, this.#timeoutMs) : this.#timeoutMs;
-    const late = (): Error => new Error(`it has not answered in ${limitMs} ms`);
+    const late = () => this.#giveUp(`it has not answered in ${limitMs} ms`);
     const found = await inTime(this.#backup.compare(), limitMs, late).catch((cause: unknown) => {
       const what = `the backup in ${this.#where} cannot be read: ${errorMessage(cause)}`;
       if (hasLedger) return this.#fail(new FolderError("backup-failed", what, { cause }));
@@ -87,15 +91,20 @@ export class Backups {
     });
     if (found === undefined || found === "fits") return;
     const command = `sealane restore ${quoted(this.#where)} --key ${NODE_FILES.recoveryKey} --data-dir ${quoted(this.#folder)}`;
-    const what = {
-      missing: `${this.#folder} has no ledger, but ${this.#where} has its backup`,
-      older: `the backup in ${this.#where} has entries that ${this.#folder} lacks. That folder is an older copy, or another ledger`,
-      other: `the backup in ${this.#where} has another history than ${this.#folder}`,
-    }[found];
-    const advice = `To continue from the backup, ${found === "missing" ? "" : "move the folder away and "}run: ${command}`;
-    throw new FolderError(
-      "backup-ahead",
-      `${what}. To ${found === "missing" ? "begin a new ledger" : "keep the folder"}, give "backup" a new place. ${advice}`,
+    const [folder, backup] = [this.#folder, `the backup in ${this.#where}`];
+    const refuse = (text: string) => new FolderError("backup-ahead", `${text} run: ${command}`);
+    if (found === "missing")
+      throw refuse(
+        `${folder} has no ledger, but ${this.#where} has its backup. To begin a new ledger, give "backup" a new place. To continue from the backup,`,
+      );
+    if (found === "older" && (await inTime(this.#backup.hasAllOfFolder(), limitMs, late).catch(() => false)))
+      throw refuse(
+        `${backup} has all that ${folder} has, and more. That folder is an older copy, or a restored copy has used the place since. ` +
+          'To keep the folder, give "backup" a new place. To continue from the backup, move the folder away and',
+      );
+    throw refuse(
+      `${backup} has another history than ${folder}, and each has entries that the other lacks. Another ledger has used the place, ` +
+        'such as a restored copy of this one. To keep the writes of this folder, give "backup" a new place. To lose them, move the folder away and',
     );
   }
 
@@ -112,8 +121,9 @@ export class Backups {
   async status(): Promise<BackupStatus> {
     await this.#access.ledger.requireFiles();
     await this.#keeping;
+    await this.#lookAgain();
     const { last, written } = await this.#backup.standing();
-    const error = this.#error ?? this.#logError;
+    const error = (this.#error ?? this.#logError)?.message;
     return { txId: last && formatTxId(last), isCurrent: error === undefined && (last?.seqno ?? 0) >= written, error };
   }
 
@@ -135,6 +145,22 @@ export class Backups {
 
   get #where(): string {
     return this.#backup.store.location;
+  }
+
+  /** The notes of an idle folder would otherwise vouch for a backup that is long gone. */
+  async #lookAgain(): Promise<void> {
+    if (performance.now() - this.#lookedMs < LOOK_EVERY_MS || this.#error !== undefined) return;
+    const { last, written } = await this.#backup.standing();
+    // Otherwise the answer is "not current" anyway, and the next tick looks.
+    if ((last?.seqno ?? 0) < written || this.#timer === undefined) return;
+    // The daily run may take longer. Its failure then shows in a later answer.
+    await inTime(this.#begin(written), Math.min(LOOK_MS_MAX, this.#timeoutMs / 2), () => new Error()).catch(() => {});
+  }
+
+  /** A request that hangs would keep the process alive. */
+  #giveUp(why: string): Error {
+    this.#backup.store.abort?.();
+    return new Error(why);
   }
 
   /** A program may continue after that, so the next tick calls this again. */
@@ -163,23 +189,24 @@ export class Backups {
   }
 
   async #finishInTime(): Promise<void> {
-    const late = (): Error => new Error(`it was not finished in ${this.#timeoutMs} ms`);
-    await inTime(this.#finish(), this.#timeoutMs, late).catch((cause: unknown) => {
+    const ending = new AbortController();
+    const late = () => this.#giveUp(`it was not finished in ${this.#timeoutMs} ms`);
+    await inTime(this.#finish(ending.signal), this.#timeoutMs, late).catch((cause: unknown) => {
+      ending.abort();
       const what = `${this.#folder} has its last writes, but the backup in ${this.#where} may lack them`;
       throw new FolderError("backup-failed", safeText(`${what}: ${errorMessage(cause)}`), { cause });
     });
     if (this.#logError !== undefined) throw this.#logError;
   }
 
-  async #finish(): Promise<void> {
+  async #finish(signal: AbortSignal): Promise<void> {
     await this.#running;
-    for (let wanted = Number.POSITIVE_INFINITY; !this.#ending.signal.aborted; ) {
+    for (let wanted = Number.POSITIVE_INFINITY; !signal.aborted; ) {
       await this.#access.ledger.requireFiles();
-      const { last, written } = await this.#backup.standing();
+      const { written } = await this.#backup.standing();
       // Other processes may continue to write.
       wanted = Math.min(wanted, written);
-      if ((last?.seqno ?? 0) >= wanted && this.#error === undefined) return;
-      if (await this.#backup.run(wanted, this.#ending.signal, this.#error !== undefined)) {
+      if (await this.#backup.run(wanted, signal)) {
         this.#error = undefined;
         return;
       }
@@ -197,19 +224,25 @@ export class Backups {
       const isShared = Math.abs(Date.now() - stepMs) < SHARED_MS;
       if (isShared) this.#handleWorked();
       const isDue = (seqno < written || this.#error !== undefined) && performance.now() >= this.#notBeforeMs;
-      if (!isDue || isShared || this.#running !== undefined || this.#timer === undefined) return;
-      this.#running = this.#run(written).finally(() => {
-        this.#running = undefined;
-      });
+      if (isDue && !isShared && this.#timer !== undefined) void this.#begin(written);
     } catch (cause) {
       this.#handleFailed(cause);
     }
   }
 
+  /** @returns the run that is under way. It never rejects. */
+  #begin(wanted: number): Promise<void> {
+    this.#running ??= this.#run(wanted).finally(() => {
+      this.#running = undefined;
+    });
+    return this.#running;
+  }
+
   async #run(wanted: number): Promise<void> {
+    this.#lookedMs = performance.now();
     try {
       await this.#access.ledger.requireFiles();
-      if (await this.#backup.run(wanted, this.#ending.signal, this.#error !== undefined)) this.#handleWorked();
+      if (await this.#backup.run(wanted, this.#ending.signal)) this.#handleWorked();
     } catch (cause) {
       this.#handleFailed(cause);
     }

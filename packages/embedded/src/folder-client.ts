@@ -1,6 +1,6 @@
 /** The client of a folder, from `open` to `close`. Each of its promises settles in time. */
 
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type {
   ConnectOptions,
@@ -75,7 +75,8 @@ export class FolderClient extends ServiceClient {
     access.isOpen = true;
     checkpoints?.start();
     client.#backups = backups;
-    await backups?.start();
+    if (backups !== undefined) await backups.start();
+    else if (holding.isVisitor !== true) await warnOfForgottenBackup(holding.folder);
     return client;
   }
 
@@ -209,4 +210,13 @@ function unfinished(path: string, failures: readonly unknown[], lateMs: number |
     });
   }
   return new ClientError(cause.code, `${what}: ${cause.message}`, { retryable: false, cause });
+}
+
+/** Each place of a backup has a directory of notes there. */
+async function warnOfForgottenBackup(folder: string): Promise<void> {
+  const notes = join(folder, NODE_FILES.backingUp);
+  const found = await readdir(notes, { withFileTypes: true }).catch(() => []);
+  if (!found.some((each) => each.isDirectory())) return;
+  const what = `${folder} has a backup, but \`open\` got no "backup", so new writes may not get there`;
+  process.emitWarning(`${what}. Add that option. If you have ended the backup, remove ${notes}`, "Sealane");
 }

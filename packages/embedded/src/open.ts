@@ -68,7 +68,10 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
 
 /** What the result of `open` has beside the calls of a client. */
 type WithBackup = {
-  /** Says how far the backup is. It asks no store. @throws {TypeError} without `backup`. */
+  /**
+   * Says how far the backup is. It asks the store at most once a minute.
+   * @throws {TypeError} without `backup`.
+   */
   backupStatus(): Promise<BackupStatus>;
 };
 
@@ -117,7 +120,8 @@ function placeOf(backup: string | URL | FileStore): string | FileStore {
   if (typeof backup === "object" && typeof fieldsOf(backup).list === "function") return backup as FileStore;
   if (/^(?!file:)[a-z][a-z0-9]+:\/\//i.test(`${backup}`))
     throw new TypeError('for a bucket, give "backup" the result of `await openStore(…)` from sealane/operate/store');
-  return pathOf(backup, '"backup" must be the path of a directory, or a store that `await openStore(…)` has opened');
+  const place = typeof backup === "string" && /^file:\/\//i.test(backup) ? new URL(backup) : backup;
+  return pathOf(place, '"backup" must be the path of a directory, or a store that `await openStore(…)` has opened');
 }
 
 /**

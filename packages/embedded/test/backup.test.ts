@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { cp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { openStore } from "@sealane/operate/store";
 import { expect, test } from "vitest";
 import { open } from "../src/index.js";
@@ -51,11 +52,14 @@ test("a folder that is missing, older or of another history does not open, and n
   const { folder, at, write, backup } = await backedUp();
   for (const name of ["older", "forked"]) await cp(folder, at(name), { recursive: true });
   await write(folder);
-  for (const name of ["forked", "forked", "stranger", "stranger", "stranger"]) await write(at(name), {});
+  await write(folder);
+  await cp(at("forked"), at("short"), { recursive: true });
+  for (const name of ["short", ...Array(4).fill(["forked", "stranger"]).flat()]) await write(at(name), {});
   const before = await readFile(at("older/ledger/ledger_1"));
   const expected = {
     lost: "has no ledger",
     older: "older copy",
+    short: "To lose them",
     forked: "another history",
     stranger: "another history",
   };
@@ -68,7 +72,7 @@ test("a folder that is missing, older or of another history does not open, and n
   expect(await readFile(at("older/ledger/ledger_1"))).toEqual(before);
   // Its notes only save work.
   await rm(join(folder, "backing-up"), { recursive: true });
-  expect((await write(folder)).key).toBe("0000000003");
+  expect((await write(folder)).key).toBe("0000000004");
 });
 
 test.each(["down", "silent"])(
@@ -81,7 +85,10 @@ test.each(["down", "silent"])(
     const ledger = await open(folder, { backup: store, timeoutMs: 2_000 });
     expect(heard.at(-1)).toContain(`the backup in ${backup} cannot be read`);
     await ledger.append(2);
-    expect(await ledger.backupStatus()).toMatchObject({ isCurrent: false, error: { code: "backup-failed" } });
+    expect(await ledger.backupStatus()).toMatchObject({
+      isCurrent: false,
+      error: expect.stringContaining("cannot be read"),
+    });
     await expect(ledger.close()).rejects.toMatchObject({ code: "backup-failed" });
 
     state.is = "up";
@@ -97,6 +104,33 @@ test("a backup that has vanished is made again, with a warning", async () => {
   const { txId } = await write(folder);
   expect(heard.at(-1)).toContain("was gone, and begins again");
   expect(await readdir(join(backup, "ledger"))).toEqual([`tail_1-${Number(txId.split(".")[1]) + 1}`]);
+});
+
+test("an idle ledger notices that its backup is gone, when it is asked or closed", async () => {
+  const { folder, heard, backup } = await backedUp();
+  const ledger = await open(folder, { backup });
+  await (await open(folder, { backup })).close();
+  for (const act of [() => ledger.backupStatus(), () => ledger.close()]) {
+    await rm(backup, { recursive: true });
+    await act();
+    expect(await readdir(join(backup, "ledger"))).toHaveLength(1);
+  }
+  expect(heard.at(-1)).toContain("was gone, and begins again");
+});
+
+test("warns if a folder with a backup is opened without it", async () => {
+  const { folder, heard, write } = await backedUp();
+  await write(folder, {});
+  expect(heard.slice(1)).toEqual([expect.stringContaining('has a backup, but `open` got no "backup"')]);
+  await rm(join(folder, "backing-up"), { recursive: true });
+  await write(folder, {});
+  expect(heard).toHaveLength(2);
+});
+
+test("takes a file URL that is given as text", async () => {
+  const { folder, at, write } = await backedUp();
+  await write(folder, { backup: pathToFileURL(at("other place")).href });
+  expect(await readdir(at("other place"))).toContain("ledger");
 });
 
 test("a folder repairs its last chunk from the pieces in its backup", async () => {

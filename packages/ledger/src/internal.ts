@@ -1,7 +1,10 @@
 /** Entry point `@sealane/ledger/internal`: what only sibling packages need. It may change. */
+
+export { accepted } from "./backup/committed-part.js";
 export { type BackupEnd, endAfterRun, extendBackup } from "./backup/extend.js";
 export { withJoinedPieces } from "./backup/pieces.js";
 export { lastCheckpoint } from "./backup/place.js";
+export { refreshBackup } from "./backup/refresh.js";
 export { holding } from "./chunks/ledger-source.js";
 export { chunkParts, type RebuildParts, rebuildChunk, type SeqnoRange, type WantedChunk } from "./chunks/rebuild.js";
 export { aroundBadSectors, type CopyFile, type EntrySource, fileCopies, isRefusal, salvage } from "./chunks/salvage.js";

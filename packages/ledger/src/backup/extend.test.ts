@@ -9,6 +9,7 @@ import { backUp } from "./back-up.js";
 import { endAfterRun, extendBackup } from "./extend.js";
 import { backupPlace } from "./file-store.js";
 import { backupContents, lastCheckpoint } from "./place.js";
+import { refreshBackup } from "./refresh.js";
 
 const ONE_CHUNK = 10_000_000;
 const options = { suite, serviceCertificate: servicePem };
@@ -128,4 +129,35 @@ test("a step gives up if the backup has lost a piece, and the whole run fills it
   expect(await backup.step()).toBe(false);
   await backup.whole();
   expect(await backup.reach()).toBe(backup.node.log.lastSeqno);
+});
+
+test("a refresh finds each damaged chunk in turn, and copies none from a bad ledger", async () => {
+  const backup = await backedUp();
+  for (let rounds = 0; rounds < 40; rounds++) await backup.node.write(3);
+  await backup.step();
+  const { node, store, end } = backup;
+  const names = backup.names().filter((name) => name.endsWith(".committed"));
+  expect(names.length).toBeGreaterThan(2);
+  for (const name of names)
+    await store.write(`ledger/${name}`, (await store.read(`ledger/${name}`, 1e9)).slice().fill(7, 100, 104));
+  const repaired = [];
+  const settings = { last: end.last.seqno, bytesMax: 1, onRepaired: (name) => repaired.push(name) };
+  const verifyOwn = () => Promise.reject(new Error("not valid"));
+  await expect(refreshBackup(node.ledger, store, { ...settings, cursor: 0, verifyOwn })).rejects.toThrow("not valid");
+  for (let [calls, cursor] = [0, 0]; calls < names.length; calls++) {
+    expect(repaired).toHaveLength(calls);
+    cursor = await refreshBackup(node.ledger, store, { ...settings, cursor, verifyOwn: async () => {} });
+  }
+  expect(await backup.reach()).toBe(end.last.seqno);
+});
+
+test("a whole run brings back all chunks that a backup has lost before its tail", async () => {
+  const backup = await backedUp();
+  while (backup.names().every((name) => name.startsWith("tail")) || !backup.names().join().includes("tail")) {
+    await backup.node.write(1);
+    await backup.step();
+  }
+  for (const name of backup.names()) if (!name.startsWith("tail")) await backup.store.remove(`ledger/${name}`);
+  await backup.whole();
+  expect(await backup.reach()).toBe(backup.end.last.seqno);
 });

@@ -47,7 +47,7 @@ export interface ExtendOptions {
   onLeftOver(error: unknown): void;
 }
 
-type Store = Pick<FileStore, "list" | "read" | "write" | "remove">;
+export type Store = Pick<FileStore, "list" | "read" | "write" | "remove">;
 
 /** Where the first step continues after a run of `backUp` that has reached `last`. */
 export async function endAfterRun(store: Store, last: TxId, suite: CryptoSuite): Promise<BackupEnd> {
@@ -191,7 +191,8 @@ async function writePiece(
     .map(({ file }) => file.name);
 }
 
-async function writeChecked(store: Store, name: string, bytes: Uint8Array): Promise<void> {
+/** @throws {LedgerError} unless the store gives the same bytes back. */
+export async function writeChecked(store: Store, name: string, bytes: Uint8Array): Promise<void> {
   // Unlike bare bytes, a file may be written by several runs at once.
   await store.write(name, chunkIn(1, bytes, async () => {}).file);
   const stored = await store.read(name, bytes.length + 1);

@@ -31,6 +31,8 @@ export interface FileStore {
    * include the first name of that one.
    */
   locate(): Promise<string[]>;
+  /** Makes the calls fail that still wait for a server, so that the process can end. */
+  abort?(): void;
 }
 
 export interface FileHeaders {

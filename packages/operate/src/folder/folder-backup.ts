@@ -7,24 +7,34 @@ import { createHash } from "node:crypto";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { setImmediate, setTimeout } from "node:timers/promises";
-import { decodeEntry, entriesFrom, type LedgerSource } from "@sealane/ledger";
+import { decodeEntry, entriesFrom, type LedgerSource, verifyLedger } from "@sealane/ledger";
 import { backupContents, backupPlace, type FileStore, lastWritten } from "@sealane/ledger/backup";
 import { directoryStore } from "@sealane/ledger/files";
 import { liveChunks } from "@sealane/ledger/files/internal";
-import { type BackupEnd, endAfterRun, extendBackup, lastCheckpoint } from "@sealane/ledger/internal";
+import {
+  accepted,
+  type BackupEnd,
+  endAfterRun,
+  extendBackup,
+  lastCheckpoint,
+  refreshBackup,
+} from "@sealane/ledger/internal";
 import { openChunkName, PREFIX } from "@sealane/ledger/names/internal";
-import { DataDir, noteBackupIn, systemEnvironment } from "@sealane/node/internal";
+import { backupSourceIn, DataDir, noteBackupIn, systemEnvironment } from "@sealane/node/internal";
 import { holdDirectory } from "@sealane/node/lock";
 import { equalBytes, errorCode, errorMessage, type TxId } from "@sealane/wire";
 import { backUpTo } from "../backup/back-up-to.js";
 import { certificateOfNode, withCertificate } from "../certificate.js";
 import { OperateError } from "../errors.js";
+import { stoppable } from "../stoppable.js";
 import { makeNoteFolder, notePath, readNote, writeNote } from "./notes.js";
 
 export { ensureRecoveryFile, folderKeyProblem, putKeysBack, type RecoveryParts } from "./recovery-file.js";
 
 /** A whole run notices files that the backup has lost, and copies the newest snapshot. */
 const WHOLE_RUN_EVERY_MS = 24 * 3_600_000;
+/** Before a whole run, so much of the backup is compared with the folder. */
+const COMPARED_BYTES = 64 * 1024 * 1024;
 /** The older one is there in case the newer one is damaged. */
 const SNAPSHOTS_KEPT = 2;
 /** A node notes a commit within a second. If it has not after so many looks, it may be dead. */
@@ -36,6 +46,8 @@ interface Progress {
   /** When the last whole run and the last step began, in ms since 1970. */
   readonly wholeMs: number;
   readonly stepMs: number;
+  /** Where `refreshBackup` continues. */
+  readonly cursor?: number | undefined;
 }
 
 export interface Standing {
@@ -100,13 +112,20 @@ export class FolderBackup {
     return theirs.some((part, index) => equalBytes(part, own[index] ?? new Uint8Array())) ? "fits" : "other";
   }
 
+  /** Whether a restore would bring back the last entry of the folder, and so all before it. */
+  async hasAllOfFolder(): Promise<boolean> {
+    const { written } = await this.standing();
+    const sources = [backupContents(backupPlace(this.store)).ledger, this.#ledgerFrom(written)];
+    const [theirs, own] = await Promise.all(sources.map((each) => entryIn(each, written)));
+    return theirs !== undefined && own !== undefined && equalBytes(theirs, own);
+  }
+
   /**
-   * Makes the backup reach this entry.
-   * @param isDoubted - After a failure, even a backup that seems to reach it is looked at.
+   * Makes the backup reach this entry. It looks at the place even if the notes say that it does.
    * @returns false if another process is at work.
    * @throws why the backup may lack something.
    */
-  async run(wanted: number, signal: AbortSignal, isDoubted: boolean): Promise<boolean> {
+  async run(wanted: number, signal: AbortSignal): Promise<boolean> {
     await makeNoteFolder(this.#notes);
     const held = await holdDirectory(this.#notes).catch((error: unknown) => {
       if (errorCode(error) !== "data-dir-in-use") throw error;
@@ -120,7 +139,7 @@ export class FolderBackup {
     signal.addEventListener("abort", giveUp);
     try {
       signal.throwIfAborted();
-      await Promise.race([this.#reach(wanted, signal, isDoubted), aborted]);
+      await Promise.race([this.#reach(wanted, signal), aborted]);
       return true;
     } finally {
       signal.removeEventListener("abort", giveUp);
@@ -128,15 +147,33 @@ export class FolderBackup {
     }
   }
 
-  async #reach(wanted: number, signal: AbortSignal, isDoubted: boolean): Promise<void> {
+  async #reach(wanted: number, signal: AbortSignal): Promise<void> {
     const before = await this.#progress();
-    if ((before?.end.last.seqno ?? 0) >= wanted && !isDoubted) return;
     const ageMs = Date.now() - (before?.wholeMs ?? 0);
     const isDone = before !== undefined && (await this.#extend(before, wanted, signal));
-    if (!isDone || ageMs > WHOLE_RUN_EVERY_MS || ageMs < 0) await this.#runWhole(before, signal);
+    if (isDone && ageMs <= WHOLE_RUN_EVERY_MS && ageMs >= 0) return;
+    // Only after a step is it certain that no other ledger has written the files there.
+    await this.#runWhole(before, isDone ? await this.#refresh(signal) : before?.cursor, signal);
   }
 
-  async #extend({ end, wholeMs }: Progress, wanted: number, signal: AbortSignal): Promise<boolean> {
+  async #refresh(signal: AbortSignal): Promise<number> {
+    const { end, cursor = 0 } = (await this.#progress()) ?? {};
+    const { ledger, snapshots } = backupSourceIn(this.#dataDir);
+    const verifyOwn = () =>
+      withCertificate(certificateOfNode(this.#dataDir.path), async (serviceCertificate) => {
+        const options = { suite: systemEnvironment.suite, serviceCertificate, snapshots };
+        accepted(await verifyLedger(stoppable(ledger, signal), options));
+      });
+    return refreshBackup(stoppable(ledger, signal), this.store, {
+      last: end?.last.seqno ?? 0,
+      cursor,
+      bytesMax: COMPARED_BYTES,
+      verifyOwn,
+      onRepaired: (name) => this.#onWarning(`had a damaged ${name}, and has a good one again. Check its disk`),
+    });
+  }
+
+  async #extend({ end, wholeMs, cursor }: Progress, wanted: number, signal: AbortSignal): Promise<boolean> {
     const stepMs = Date.now();
     const committed = await this.#notedCommit(wanted);
     if (committed < wanted) return false;
@@ -144,7 +181,7 @@ export class FolderBackup {
       suite: systemEnvironment.suite,
       pause: () => setImmediate().then(() => signal.throwIfAborted()),
       onReached: async (reached: BackupEnd) => {
-        await this.#save({ end: reached, wholeMs, stepMs });
+        await this.#save({ end: reached, wholeMs, stepMs, cursor });
         await noteBackupIn(this.#dataDir, reached.last.seqno);
       },
       onLeftOver: (error: unknown) => this.#onWarning(`keeps files that it no longer needs: ${errorMessage(error)}`),
@@ -155,7 +192,7 @@ export class FolderBackup {
     );
   }
 
-  async #runWhole(before: Progress | undefined, signal: AbortSignal): Promise<void> {
+  async #runWhole(before: Progress | undefined, cursor: number | undefined, signal: AbortSignal): Promise<void> {
     const [dataDir, beganMs] = [this.#dataDir.path, Date.now()];
     const seen = this.#seen;
     const wasLost = before !== undefined && (await this.store.list([PREFIX.checkpoint])).length === 0;
@@ -168,7 +205,7 @@ export class FolderBackup {
     // A killed process may have left entries without a signature. Nobody has confirmed those.
     if (seen !== undefined && seen.written > done.last.seqno) seen.written = done.last.seqno;
     const end = await endAfterRun(this.store, done.last, systemEnvironment.suite);
-    await this.#save({ end, wholeMs: beganMs, stepMs: beganMs });
+    await this.#save({ end, wholeMs: beganMs, stepMs: beganMs, cursor });
   }
 
   async #notedCommit(wanted: number): Promise<number> {
@@ -198,8 +235,13 @@ export class FolderBackup {
  * @throws {LedgerError} if it cannot be read.
  */
 async function signatureIn(ledger: LedgerSource, seqno: number): Promise<Uint8Array[] | undefined> {
-  const { value } = await entriesFrom(ledger, seqno).next();
-  if (value?.seqno !== seqno) return undefined;
-  const { signature } = decodeEntry(systemEnvironment.suite, undefined, value.bytes);
+  const bytes = await entryIn(ledger, seqno);
+  if (bytes === undefined) return undefined;
+  const { signature } = decodeEntry(systemEnvironment.suite, undefined, bytes);
   return [signature?.root ?? new Uint8Array(), signature?.sig ?? new Uint8Array()];
+}
+
+async function entryIn(ledger: LedgerSource, seqno: number): Promise<Uint8Array | undefined> {
+  const { value } = await entriesFrom(ledger, seqno).next();
+  return value?.seqno === seqno ? value.bytes : undefined;
 }

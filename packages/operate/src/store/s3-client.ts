@@ -4,6 +4,7 @@
  * tools, and unlike this client by itself, it follows `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`.
  */
 import { createHash } from "node:crypto";
+import { setMaxListeners } from "node:events";
 import { type ClientRequest, IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { checkServerIdentity, type PeerCertificate, TLSSocket } from "node:tls";
@@ -33,6 +34,10 @@ export interface S3Connection {
   readonly client: S3Client;
   /** Says where the last request went, as " at HOST through the proxy HOST". It has no password. */
   where(): string;
+  /** Ends the requests that are under way. */
+  abort(): void;
+  /** The next `abort` ends this signal. */
+  signal(): AbortSignal;
 }
 
 /** @param stalledMsMax - An answer fails when it has begun and then pauses for so long. */
@@ -42,6 +47,7 @@ export function connectS3(stalledMsMax: number): S3Connection {
   env.AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED = "true";
   const handlers = new Map<string, Handler>();
   let where = "";
+  let ending = newController();
 
   async function handle(request: Request, options?: object) {
     const { protocol, hostname, port } = request;
@@ -50,7 +56,7 @@ export function connectS3(stalledMsMax: number): S3Connection {
     where = ` at ${host}${proxy === undefined ? "" : ` through the proxy ${proxy.host}`}`;
     const handler = handlers.get(`${proxy}`) ?? handlerFor(proxy);
     handlers.set(`${proxy}`, handler);
-    const answer = await handler.handle(request, options);
+    const answer = await handler.handle(request, { ...options, abortSignal: ending.signal });
     const { body } = answer.response;
     if (body instanceof IncomingMessage && !body.complete) {
       const stalled = () => Object.assign(new Error("its answer has stalled"), { name: "TimeoutError" });
@@ -79,7 +85,18 @@ export function connectS3(stalledMsMax: number): S3Connection {
     },
     { step: "build", priority: "low" },
   );
-  return { client, where: () => where };
+  function abort(): void {
+    ending.abort();
+    ending = newController();
+  }
+  return { client, where: () => where, abort, signal: () => ending.signal };
+}
+
+/** Each request listens to it, and Node.js would warn of more than ten. */
+function newController(): AbortController {
+  const controller = new AbortController();
+  setMaxListeners(0, controller.signal);
+  return controller;
 }
 
 /** The client fails if no file of settings names a region. */

@@ -27,7 +27,7 @@ export function s3Store(location: string, { stalledMsMax, pausesMs } = PATIENCE)
   const [, Bucket, path = ""] = /^s3:\/\/([^/]+)(?:\/(.*?))?\/*$/.exec(location) ?? [];
   if (Bucket === undefined) throw new OperateError("bad-option", `"${location}" is not s3://BUCKET/PREFIX`);
   const root = path === "" ? "" : `${path}/`;
-  const { client, where } = connectS3(stalledMsMax);
+  const { client, where, abort, signal } = connectS3(stalledMsMax);
   const objectOf = (name: string) => ({ Bucket, Key: `${root}${name}` });
 
   /** Gives an error the form that `FileStore` promises, or one that a user can read. */
@@ -45,7 +45,7 @@ export function s3Store(location: string, { stalledMsMax, pausesMs } = PATIENCE)
       for (const { Key = "", Size: size = 0 } of Contents) {
         const read = (offset: number, length: number): Promise<Uint8Array> => {
           const count = Math.max(0, Math.min(length, size - offset));
-          return download(client, { Bucket, Key }, offset, count, pausesMs).catch(report);
+          return download(client, { Bucket, Key }, offset, count, pausesMs, signal()).catch(report);
         };
         files.push({ name: Key.slice(root.length), size, read });
       }
@@ -78,6 +78,7 @@ export function s3Store(location: string, { stalledMsMax, pausesMs } = PATIENCE)
       await new Upload({ client, partSize, params }).done().catch(report);
     },
     remove,
+    abort,
     async removeFolder(folder) {
       for (const { name } of await below(`${folder}/`).catch(report)) await remove(name);
     },
@@ -98,6 +99,7 @@ async function download(
   offset: number,
   length: number,
   pausesMs: readonly number[],
+  signal: AbortSignal,
 ): Promise<Uint8Array> {
   const bytes = new Uint8Array(length);
   for (let filled = 0, failures = 0; filled < length; ) {
@@ -121,7 +123,7 @@ async function download(
     } catch (error) {
       const pauseMs = pausesMs[failures++];
       if (pauseMs === undefined || isRefusal(error)) throw error;
-      await delay(pauseMs);
+      await delay(pauseMs, undefined, { signal });
     }
   }
   return bytes;
