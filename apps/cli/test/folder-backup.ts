@@ -139,12 +139,12 @@ export async function killAtRandom(seed: number, rounds: number, place?: string,
   expect(await finished(start("await ledger.close();"))).toMatchObject({ code: 0 });
   await copyFile(at("ledger/recovery-key.pem"), at("recovery-key.pem"));
 
-  async function live(): Promise<void> {
+  async function live(ends: string[]): Promise<void> {
     const child = start(WRITER);
     onTestFinished(() => void child.kill("SIGKILL"));
     const [ended, stderr] = [once(child, "close"), child.stderr.toArray()];
     // A step begins after five seconds, and another at `close`.
-    const [lines, how] = [random.pick([1, 40, 300, 600]) + random.below(60), random.pick(["kill", "close", "both"])];
+    const [lines, how] = [random.pick([1, 40, 300, 600]) + random.below(60), random.pick(ends)];
     const delayMs = random.below(1_200);
     let [count, own] = [0, 0];
     for await (const line of createInterface({ input: child.stdout })) {
@@ -165,7 +165,9 @@ export async function killAtRandom(seed: number, rounds: number, place?: string,
   }
 
   for (let round = 0; round < rounds; round++) {
-    await Promise.all(Array.from({ length: 1 + random.below(3) }, live));
+    // A program that closes would make up for a status that has promised too much.
+    const ends = round % 3 === 0 ? ["kill"] : ["kill", "close", "both"];
+    await Promise.all(Array.from({ length: 1 + random.below(3) }, () => live(ends)));
     expect(await restore("restored"), `round ${round}`).toMatchObject({ code: 0, stderr: "" });
     const restored = await open(at("restored"));
     const has = new Set<string>();
