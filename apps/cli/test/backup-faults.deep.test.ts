@@ -297,7 +297,7 @@ test("no command takes a backup for good that has been damaged since", async () 
 
   await damaged(async () => {});
   await writeFile(at("wrong"), JSON.stringify([{ from_seqno: 1, key: "07".repeat(32) }]));
-  await fails("Check that the secrets", ...tryRestore, at("wrong"));
+  await fails("unless you have given secrets that are older", ...tryRestore, at("wrong"));
 
   await command(["ledger", "archive", data, at("archive")]);
   await rm(at("archive"), { recursive: true });
