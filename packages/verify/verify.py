@@ -45,10 +45,11 @@ EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 DAY_MS = 86_400_000
 LINE_CHARS_MAX = 2**26  # The longest page has about 24 MiB (P 4).
 USER_RECORDS_MAX = 100_000  # They all stay in memory (P 5.8).
+LOGS_MAX, LISTED_MAX = 100_000, 10  # So many logs or gaps stay in memory, and so many are named (P 5.11).
 DATA_START = "<div hidden><plaintext>"
 RECOVERIES_MAP = "public:sealane.service.former"
 FACT_NAMES = """map key prefix log table since until at change changes keys events txId origin size root standing
-issuedAt viewer keyCodecs decoded"""
+issuedAt began numbering viewer keyCodecs decoded"""
 ROW_NAMES = "time txId caller user key value decoded number state event"
 OTHER_KEY = ("another key has signed it. A restore gives a ledger a new certificate, so add those of other times with "
              "more --service-cert. If members have changed the key of a service, add --with")
@@ -58,7 +59,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "c26ba2f7f18d098aae5cefbc68fcd7988ad92aaddd0a908789e25eeac0de5659",  # this release
+    "9f7a26ef8e7888e8c71a9962b8441ab2284f850d97435a896b83ea200b98390e",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -233,11 +234,16 @@ def key_codec(value):
     return value
 
 
+def event_mark(value):
+    need(value in ("appended", "changed"), "the mark of an event is unknown")
+    return value
+
+
 # These are the shapes of P 4.
 HIDDEN = {"salt?": salt, "is?": content, "digest?": digest}
 RANGE = {"count": number, "first": number, "before": [digest], "after": [digest]}
 GAP = {"count": number, "hashes": [digest]}
-CHANGE = {"key": content, "value": HIDDEN, "previous": number, "gap?": GAP}
+CHANGE = {"key": content, "value": HIDDEN, "previous": number, "gap?": GAP, "event?": event_mark}
 CODECS = {"maps": RANGE, "previous": number, "changes": RANGE, "link": number, "salt": salt, "record": text}
 STAMP = {"time": time, "caller": HIDDEN, "maps": RANGE, "previous": number,
          "changes": {**RANGE, "shown": [CHANGE]}, "codecs?": CODECS}
@@ -253,15 +259,17 @@ COMMON = {
     "keyCodecs?": [key_codec], "issuedAt": time, "last": tx_id, "service?": from_base64, "signature?": from_base64,
 }
 PAGING = {"cursor?": text, "next?": text}
+NOTES = {"began?": time, "after?": BEFORE, "hasNoKeys?": true}
 PAGES = {
     "proof": {"format": text, "map": text, "key": content, "at?": moment, **COMMON},
     "export": {"format": text, "map": text, "prefix": content, "since": time, "until": time,
-               "hasOlder?": true, **PAGING, **COMMON},
-    "state": {"format": text, "map": text, "prefix": content, "at": time, **PAGING, **COMMON},
+               "hasOlder?": true, **PAGING, **COMMON, **NOTES},
+    "state": {"format": text, "map": text, "prefix": content, "at": time, **PAGING, **COMMON, **NOTES},
 }
 VERSIONS = {"sealane/proof/1": 1, "sealane/proof/2": 2, "sealane/export/1": 1,
             "sealane/export/2": 2, "sealane/state/1": 2,
-            "sealane/proof/3": 3, "sealane/export/3": 3, "sealane/state/2": 3}
+            "sealane/proof/3": 3, "sealane/export/3": 3, "sealane/state/2": 3,
+            "sealane/export/4": 4, "sealane/state/3": 4}
 
 
 def parse_cbor(data):
@@ -393,6 +401,11 @@ def codecs_commitment(stamp, map_name):
     changes_root = range_root(own.changes, [(node(2, own.link, 0, record, map_name.encode()), None)])
     leaf = node(3, own.previous, own.changes.count, changes_root, b"sealane:codecs")
     return node(4, stamp.time, own.maps.count, hidden(stamp.caller), range_root(own.maps, [(leaf, None)]))
+
+
+def timed_commitment(entry):
+    """This opening shows only the time of an entry (P 5.3)."""
+    return node(4, entry.time, entry.mapCount, entry.callerDigest, entry.mapsRoot)
 
 
 def leaf_of(entry, nonce):
@@ -736,7 +749,7 @@ class Pages:
         self.kind, self.trust, self.checkpoint = kind, trust, checkpoint
         self.tree = Tree()
         self.first = self.page = self.newest = self.leaves = None
-        self.is_done = False
+        self.numbers, self.is_done = Numbers(), False
 
     def open(self, given, path):
         """Returns the page. What it shows counts only when the last page has been accepted."""
@@ -744,7 +757,11 @@ class Pages:
         need(version and given["format"].split("/")[1] == self.kind, f"a page is not of this {self.kind}")
         page, before = read(given, PAGES[self.kind]), self.page
         self.page, self.first, self.leaves = page, self.first or page, {}
-        need((version == 3) == (page.keyCodecs is not None), "a member does not fit the version")
+        page.version, has_notes = version, any(name[:-1] in given for name in NOTES)
+        if version == 4:
+            need(page.root or not (has_notes or "keyCodecs" in given), "only the last page may have notes")
+        else:
+            need((version == 3) == ("keyCodecs" in given) and not has_notes, "a member does not fit the version")
         self.check_signature(given, version)
         if self.kind != "proof":
             need(not self.is_done and page.cursor == (before and before.next), "a page is missing or repeated")
@@ -784,6 +801,7 @@ class Pages:
         nonce, seqno = commitment(transaction, self.page.map), transaction.txId.seqno
         shown = transaction.stamp.changes.shown if transaction.stamp else []
         need(self.kind == "state" or not any(each.gap for each in shown), "only a state may have a gap")
+        need(self.page.version == 4 or not any(each.event for each in shown), "a member does not fit the version")
         transaction.is_repeated = seqno == self.tree.size - 1
         if transaction.is_repeated:
             need(leaf_of(transaction, nonce) == self.newest and not transaction.hashes, "a transaction differs")
@@ -793,7 +811,10 @@ class Pages:
             self.newest = self.leaves[seqno]
 
     def close(self):
-        page, statement = self.page, self.page.statement
+        page, statement, after = self.page, self.page.statement, getattr(self.page, "after", None)
+        if after is not None:
+            need(after.time >= (page.at + 1 if self.kind == "state" else page.until), "it dates an entry before its end")
+            self.add_leaf(self.tree, after, timed_commitment(after))
         if statement is not None:
             caller = b"statement\t" + sha(statement.text.encode()).hex().encode()
             nonce = node(4, statement.time, 0, node(1, 0, 1, statement.salt, caller), ZEROS)
@@ -824,11 +845,11 @@ class Pages:
             need(not found or found[-1].txId.seqno < each.txId.seqno, "the recoveries are out of order")
             need(entry or not before, "a recovery lacks its entry")
             if before is not None:
-                nonce = node(4, before.time, before.mapCount, before.callerDigest, before.mapsRoot)
-                self.add_leaf(tree, before, nonce)
+                self.add_leaf(tree, before, timed_commitment(before))
             if entry is not None:
                 self.add_leaf(tree, entry, commitment(entry, RECOVERIES_MAP))
                 (change,) = entry.stamp.changes.shown
+                need(change.event is None, "a recovery has the mark of an event")
                 record = parse_json(opened(change.value))
                 is_recovery = isinstance(record.get("cert"), str) and record["until"] == each.txId.seqno - 1
                 need(is_recovery and entry.txId == each.txId, "an entry is not that of a recovery")
@@ -859,6 +880,9 @@ class Pages:
         """Links show that no change is missing, and views that no recovery lies between (P 5)."""
         need(self.is_done, "the last page is missing")
         page = self.page
+        if self.kind != "proof":
+            notes = {"began": page.began, "hasNoKeys": page.hasNoKeys, "numbering": self.numbers.facts(page)}
+            own.update({name: value for name, value in notes.items() if value is not None})
         return Record(
             map=page.map, service=page.service, standing=self.standing, issuedAt=page.issuedAt,
             signedAt=getattr(page, "signedAt", page.issuedAt), keyCodecs=page.keyCodecs,
@@ -866,6 +890,67 @@ class Pages:
             is_self_contained=bool(page.statement or (is_linked and has_one_view and not self.recoveries)),
             **own,
         )
+
+
+class Numbers:
+    """Follows the numbers of each log. It keeps them as runs that ascend and do not touch (P 5.11)."""
+
+    def __init__(self):
+        self.logs, self.faults, self.gaps, self.is_marked = {}, [], 0, True
+        self.counts = {"events": 0, "faultCount": 0, "lookalikes": 0, "unfollowed": 0}
+
+    def add(self, page, rows):
+        self.is_marked = self.is_marked and page.version == 4
+        for row in rows:
+            found = page.map == "records" and re.fullmatch(rb"(|.*/)([0-9]{10})(-[0-9a-f]{8})?", row.key, re.S)
+            mark = getattr(row, "event", None)
+            need(found or not mark, "it marks a key that no event can have")
+            if not found or not (mark or found[2].startswith(b"0")):
+                continue
+            log, index = found[1].decode(errors="replace"), int(found[2])
+            if page.version == 4 and not mark:
+                self.counts["lookalikes"] += 1
+            elif row.value is None:
+                self.blame("removed", log, index)
+            else:
+                if mark == "changed":
+                    self.blame("changed", log, index)
+                if mark != "changed" or hasattr(page, "at"):  # A state does not show the first value.
+                    self.follow(log, index)
+
+    def blame(self, kind, log, index):
+        self.counts["faultCount"] += 1
+        if len(self.faults) < LISTED_MAX:
+            self.faults.append({"type": kind, "log": log, "first": index, "last": index})
+
+    def follow(self, log, index):
+        self.counts["events"] += 1
+        runs = self.logs.get(log, [])
+        at = bisect_left(runs, (index + 1,))
+        start = at - 1 if at > 0 and runs[at - 1][1] >= index - 1 else at
+        end = at + 1 if at < len(runs) and runs[at][0] == index + 1 else at
+        if start < at and runs[start][1] >= index:
+            self.blame("repeated", log, index)
+        elif start == end and (self.gaps if runs else len(self.logs)) >= LOGS_MAX:
+            self.counts["unfollowed"] += 1
+        else:
+            self.gaps += 1 - (end - start) if runs else 0
+            runs[start:end] = [(runs[start][0] if start < at else index, runs[at][1] if end > at else index)]
+            self.logs[log] = runs
+
+    def facts(self, page):
+        if not any(self.counts.values()):
+            return None
+        has_start = hasattr(page, "at") or (page.since <= (page.began or 0) and not page.hasOlder)
+        gaps, ranges, prefix = [], [], page.prefix.decode(errors="replace")
+        for log, runs in self.logs.items():
+            ranges.append({"log": log, "first": runs[0][0], "last": runs[-1][1]})
+            start = 1 if has_start and log.startswith(prefix) else runs[0][0]
+            for expected, (first, _) in zip([start, *(last + 1 for _, last in runs)], runs):
+                if expected < first:
+                    gaps.append({"type": "missing", "log": log, "first": expected, "last": first - 1})
+        return {"isMarked": self.is_marked, **self.counts, "logs": len(self.logs), "ranges": ranges[:LISTED_MAX],
+                "faults": (gaps + self.faults)[:LISTED_MAX], "faultCount": self.counts["faultCount"] + len(gaps)}
 
 
 def opened(given):
@@ -879,6 +964,8 @@ def row_of(transaction, change):
     caller = opened(stamp.caller)
     row = Record(txId=transaction.txId, time=stamp.time, caller=None if caller is None else caller.decode(),
                  key=change.key, value=opened(change.value), codec=unnamed_codec(change.key))
+    if change.event is not None:
+        row.event = change.event
     if stamp.codecs is not None:
         record = attempt(lambda: dict(json.loads(stamp.codecs.record))) or {}
         row.codec = form_of(record.get("removed" if row.value is None else "key"))
@@ -956,6 +1043,7 @@ class Export(Pages):
             self.previous = each
         if self.is_done:
             self.check_whole()
+        self.numbers.add(page, rows)
         self.changes += len(rows)
         return rows
 
@@ -1016,6 +1104,7 @@ class State(Pages):
             need(row.value is not None, "a state shows a removal")
             self.place, self.keys = place, self.keys + 1
             self.digest = sha(self.digest, struct.pack("<Q", row.txId.seqno), row.key)
+        self.numbers.add(page, rows)
         return rows
 
     def end(self):
@@ -1373,9 +1462,13 @@ class AuditFile:
             viewer.update((f"\n{line}" if index else line).encode())
         self.viewer = viewer.hexdigest()
         self.head = read(self.value(), {"version": number, "serviceCertificate": text, "checkpoint?": text,
-                                        "timestamps?": TIMESTAMPS, "title?": text, "issuer?": text})
+                                        "timestamps?": TIMESTAMPS, "title?": text, "issuer?": text,
+                                        "timeZone?": text})
         is_plain = (self.head.checkpoint, self.head.title, self.head.issuer) == (None, None, None)
         newest = 3 if has_fork(self.head.timestamps) else 2
+        if self.head.timeZone is not None:
+            need(re.fullmatch("[A-Za-z0-9_+/:-]{1,64}", self.head.timeZone), "the time zone is malformed")
+            is_plain, newest = False, 4
         need(self.head.version in ((1, 2) if is_plain else (newest,)), "the version is unknown")
         self.checkpoint = None
         need(self.viewer in VIEWERS, OTHER_VIEWER)
@@ -1440,7 +1533,7 @@ def check_changes(file, trust, is_witnessed, on_row, has_callers):
             seqnos.append(row.txId.seqno)
             rows.append(row)
     first = file.take_page()
-    is_state = first[0].get("format") in ("sealane/state/1", "sealane/state/2")
+    is_state = first[0].get("format") in ("sealane/state/1", "sealane/state/2", "sealane/state/3")
     pages = (State if is_state else Export)(trust, file.checkpoint)
     of_values, of_removal = [], []
     for row in file.rows(pages, first):
@@ -1853,6 +1946,8 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     if counts["erased"] or has_layers:
         facts.level = weakest(facts.level, of_notices)
     del facts.map, facts.prefix  # The file has the events of one log, and not the whole map.
+    for name in ("began", "hasNoKeys"):
+        vars(facts).pop(name, None)
     facts.log, facts.events = log, counts
     if table is not None:
         facts.table = table
@@ -1979,6 +2074,8 @@ def mishap_of(stream, error):
         (rb'"(\{[\s\\nrt]*\\"|<!doctype html)', f"its text is in quotes, as JSON.stringify writes it. {original}"),
         (rb'\{.*"proof"\s*:\s*"\{\\"format\\":\\"sealane',
          f'this is the whole result of proof(). {original}, which is the text of its member "proof"'),
+        (rb'(?=\{).*?[{,]\s*"(ok"\s*:\s*(true|false)|result"\s*:\s*"(proven|limited|refused|unchecked)")',
+         f"this is a verdict in JSON, which anybody can write. {original} that it is about"),
         (rb'\{\s*"error"\s*:\s*\{', "this is an error that a node has answered with. Read it, and ask for the file again"),
         (rb'\{\s*"format"\s*:\s*"sealane/(export|state)/',
          "this is a single page of a period or a state. Ask for the whole file"),
@@ -2047,9 +2144,54 @@ def recovery_text(recovery):
     return f"The recovery {recovery_name(recovery)} may have lost changes from {start} to {end}."
 
 
+def range_text(numbers, noun):
+    first, last = numbers["first"], numbers["last"]
+    return f"{noun} {first:,}" if first == last else f"{noun}s {first:,} to {last:,}"
+
+
+def faults_of(facts, is_marked):
+    """Returns a sentence for each fault. Only a file that marks its events has faults of events."""
+    numbering = getattr(facts, "numbering", None)
+    if numbering is None or numbering["isMarked"] != is_marked:
+        return []
+    sentences = []
+    for fault in numbering["faults"]:
+        what = {"missing": "is missing" if fault["first"] == fault["last"] else "are missing",
+                "repeated": "is there twice", "changed": "was changed", "removed": "was removed"}[fault["type"]]
+        log = quoted(fault["log"]) if fault["log"] else "the log without a prefix"
+        sentences.append(visible(f"{range_text(fault, 'Event' if is_marked else 'Number')} of {log} {what}."))
+    more = numbering["faultCount"] - len(sentences)
+    return sentences + ([f"The number of further faults is {more:,}."] if more else [])
+
+
+def events_text(facts):
+    """Continues a title. Anyone can mark the keys of an unsigned file, so that one gets no good news."""
+    numbering = getattr(facts, "numbering", None)
+    if numbering is None:
+        return ", and no key has its prefix" if has_unused_prefix(facts) else ""
+    if not numbering["isMarked"]:
+        return ", and its numbers have a gap" if any(each["type"] == "missing" for each in numbering["faults"]) else ""
+    words = ""
+    if numbering["events"] and facts.service and not (numbering["faultCount"] or numbering["unfollowed"]):
+        several = f"{numbering['events']:,} events in {numbering['logs']:,} logs"
+        words = f", and has {range_text(numbering['ranges'][0], 'event') if numbering['logs'] == 1 else several}"
+        words += ", without a gap"
+    return words + (", and has records that look like events but are none" if numbering["lookalikes"] else "")
+
+
+def has_unused_prefix(facts):
+    return hasattr(facts, "hasNoKeys") and facts.reading.is_empty and facts.keyCodecs != []
+
+
+def is_before_ledger(facts):
+    return hasattr(facts, "began") and (facts.until if hasattr(facts, "until") else facts.at + 1) <= facts.began
+
+
 def limits_of(facts, asked, accepted):
     """Returns what a genuine file leaves open. Only a file without limits is `proven`."""
-    limits = []
+    limits = faults_of(facts, True)
+    if is_before_ledger(facts):
+        limits.append(f"The file is about a time before the ledger began, which was at {iso(facts.began)}.")
     if getattr(facts, "has_older", False):
         limits.append("Some entries are older than proofs, so the file cannot show them.")
     if getattr(facts, "events", {}).get("missing"):
@@ -2084,7 +2226,10 @@ def title_of(facts, limits, accepted):
         title += f", and covers only the time in which the keys had the codec {quoted(facts.keyCodecs[-1])}"
     if "spellings" in getattr(facts, "events", {}):
         title += ", and covers only this spelling of the key"
-    if limits:
+    title += events_text(facts)
+    if faults_of(facts, True):
+        title += f", but e{limits[0][1:-1]}"
+    elif limits:
         title += ", but leaves something open"
     elif getattr(facts, "may_omit_recoveries", False):
         title += ", but its format names no earlier restore"
@@ -2094,7 +2239,17 @@ def title_of(facts, limits, accepted):
 
 def notes_of(facts, policy):
     """Returns the parts of the file that this run has not checked."""
-    notes = []
+    notes, numbering = [], getattr(facts, "numbering", None)
+    if numbering and numbering["isMarked"]:
+        who = "Only the key that signed this file states" if facts.service else "Nobody has signed"
+        notes.append(f"{who} which keys are events, and which of them were changed.")
+    elif numbering:
+        notes.append("Some keys look like events. This file has an earlier format, and does not say if they are.")
+    notes += faults_of(facts, False)
+    if numbering and numbering["unfollowed"]:
+        notes.append("The numbers of some events were not followed. Ask for fewer logs in a file.")
+    if 0 < getattr(facts, "since", 0) < getattr(facts, "began", 0) and not is_before_ledger(facts):
+        notes.append(f"The file states that the ledger began at {iso(facts.began)}. It says nothing about the time before.")
     if getattr(facts, "has_checkpoint", False) and policy is None:
         notes.append("The file has a checkpoint. Signatures of witnesses on it count only with --policy.")
     if getattr(facts, "has_timestamps", False):
@@ -2143,7 +2298,7 @@ def plain(value):
 def shown(facts, names):
     found = {name: getattr(facts, name) for name in names.split() if hasattr(facts, name)}
     for name, value in found.items():
-        is_time = name in ("time", "since", "until", "at", "issuedAt") and isinstance(value, int)
+        is_time = name in ("time", "since", "until", "at", "issuedAt", "began") and isinstance(value, int)
         found[name] = iso(value) if is_time else value.hex() if name == "root" else plain(value)
     return found
 

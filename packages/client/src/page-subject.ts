@@ -1,5 +1,5 @@
 /** Compares a page of an export or a state with the question, before anybody gets that page. */
-import { RECORDS_MAP, typedBytes } from "@sealane/verify/internal";
+import { eventKeyIn, looksLikeEvent, RECORDS_MAP, typedBytes } from "@sealane/verify/internal";
 import type { ProvenChange } from "@sealane/verify/parts";
 import { equalBytes, fieldsOf, fromBase64, utf8 } from "@sealane/wire";
 import type { CallOptions } from "./call-options.js";
@@ -7,8 +7,6 @@ import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";
 import { otherQuestion } from "./past.js";
 
-/** The first billion events of a log have keys of this form. */
-const EVENT_KEY = /^(.*\/)0\d{9}$/;
 /** On this route the node itself encodes the prefix, with the map's codec of that time. */
 const TYPED_ROUTE = /^\/node\/maps\/[^/]*\/changes\?codecs=true$/;
 /** After such a character, `acme` is only the end of another name. */
@@ -53,21 +51,28 @@ function keepsPrefix(own: Uint8Array, asked: string): boolean {
 }
 
 /**
- * The prefix `shop-1` would show the events of `shop-10/`.
- * @returns the logs that the prefix may have reached by accident.
+ * The prefix `shop-1` would show the events of `shop-10/`. The error names no log of that kind,
+ * because it may reach the customer who has asked.
+ * @throws {ClientError} `malformed`.
  */
-export function logsBeyond(prefix: string, changes: readonly ProvenChange[]): Set<string> {
-  const decoder = new TextDecoder(); // The keys of an application need not be text.
-  const logs = new Set<string>();
-  for (const change of prefix === "" || prefix.endsWith("/") ? [] : changes) {
-    const log = EVENT_KEY.exec(decoder.decode(change.key))?.[1];
-    if (log?.startsWith(prefix)) logs.add(log);
+export async function refuseOtherLogs(
+  client: Client,
+  prefix: string,
+  changes: readonly ProvenChange[],
+  call: CallOptions,
+): Promise<void> {
+  if (prefix === "" || prefix.endsWith("/")) return;
+  const logs = new Set(changes.map(({ key }) => (looksLikeEvent(key) ? eventKeyIn(key)?.log : undefined)));
+  for (const log of logs) {
+    if (log === undefined || !log.startsWith(prefix) || !(await isLog(client, log, call))) continue;
+    const exists = await isLog(client, `${prefix}/`, call);
+    const advice = exists ? `For one log, give "${prefix}/"` : "Give a log's whole name, with its slash";
+    throw malformed(`this prefix would show every log whose name begins so. ${advice}`);
   }
-  return logs;
 }
 
 /** An ordinary record can have a key like that of an event, so this asks the ledger. */
-export async function isLog(client: Client, log: string, call: CallOptions): Promise<boolean> {
+async function isLog(client: Client, log: string, call: CallOptions): Promise<boolean> {
   const page = await client
     .call("GET /events", { ...call, query: { prefix: log, limit: "1" } })
     .catch((error: unknown) => {

@@ -39,7 +39,7 @@ export function askProof(
   path: string,
   request: CallRequest,
   record = false,
-  isState = false,
+  kind: "proof" | "export" | "state" = "proof",
 ): Promise<unknown> {
   const ask = (more?: CallRequest["query"]) =>
     askPast(client, path, { ...request, query: { ...request.query, proof: "true", ...more } });
@@ -47,7 +47,7 @@ export function askProof(
   const ifRefused = (earlier: (error: unknown) => Promise<unknown>) => (error: unknown) =>
     errorCode(error) === "malformed" ? earlier(error) : Promise.reject(error);
   const inVersion1 = (error: unknown): Promise<unknown> => {
-    if (isState) return Promise.reject(error);
+    if (kind === "state") return Promise.reject(error);
     if (!record) return ask();
     // The node may have refused only to record, as for a period that is not over.
     return ask({ proofVersion: "2" }).then(
@@ -55,7 +55,8 @@ export function askProof(
       () => ask(),
     );
   };
-  return inVersion("3")
+  // The proof of a key is the same in versions 3 and 4.
+  return (kind === "proof" ? inVersion("3") : inVersion("4").catch(ifRefused(() => inVersion("3"))))
     .catch(ifRefused(() => inVersion("2")))
     .catch(ifRefused(inVersion1));
 }

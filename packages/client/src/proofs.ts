@@ -36,7 +36,7 @@ import type { At, Subject, TrustOptions, VerifiedProof } from "./evidence-types.
 import { type Book, pages, type RangeOptions, type RecordChange } from "./history.js";
 import type { Client } from "./interface.js";
 import { ANY, FLAG, OF_A_CALL, OF_TRUST, warnOfUnknown } from "./known-options.js";
-import { isLog, logsBeyond, type PageQuestion, requireAsked } from "./page-subject.js";
+import { type PageQuestion, refuseOtherLogs, requireAsked } from "./page-subject.js";
 import {
   askPast,
   askProof,
@@ -218,14 +218,12 @@ export class Proofs {
     const path = endpointPath(endpoint ?? "/changes");
     for (let cursor: string | undefined; ; ) {
       const query = { ...times, prefix, cursor };
-      const asking = askProof(this.#client, path, { ...call, query }, record, "at" in query);
+      const asking = askProof(this.#client, path, { ...call, query }, record, "at" in query ? "state" : "export");
       const answer = await answerOfKind("changes", asking, this.#client, { endpoint }, options);
       const page = writeJson(answer);
       const changes = await check.add(page).catch(refuse);
       const own = new TextDecoder().decode(requireAsked(answer, { times, endpoint, prefix, wholeMap }));
-      for (const log of logsBeyond(own, changes))
-        if (await isLog(this.#client, log, call))
-          throw malformed(`this prefix would show every log whose name begins so. For one log, give "${own}/"`);
+      await refuseOtherLogs(this.#client, own, changes, call);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);
         if (record === true && facts.statement === undefined) throw notRecorded();

@@ -86,7 +86,7 @@ test("the report of a log needs its slash, so that it shows no other customer", 
   await expect(ledger.report({ ...asked, prefix: "shop-1" })).rejects.toThrow('"shop-1/"');
   // This customer has no event yet.
   for (const endpoint of [undefined, "/node/maps/records/changes"])
-    await expect(ledger.report({ ...asked, prefix: "shop-2", endpoint })).rejects.toThrow('"shop-2/"');
+    await expect(ledger.report({ ...asked, prefix: "shop-2", endpoint })).rejects.toThrow("a log's whole name");
   expect(await new Response(await ledger.report({ ...asked, prefix: "note-" })).text()).toContain("note-1/");
 });
 

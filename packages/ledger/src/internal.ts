@@ -15,6 +15,7 @@ export { readFrame } from "./entry/entry-frame.js";
 export { MIGRATIONS_TABLE, PRESENT_CODECS_TABLE } from "./entry/key-codecs.js";
 export { isPublicMap } from "./entry/order.js";
 export type { Sealing } from "./entry/sealing.js";
+export { eventsIn } from "./prove/event-marks.js";
 export { findKeyCodecs, type KnownMap, presentKeyCodec } from "./prove/find-codecs.js";
 export {
   type CodecNeed,

@@ -17,6 +17,7 @@ import { addStamp, firstStamp, lastChangeOf, lastTime, type StampedState } from 
 import type { DecodedEntry } from "../src/entry/decode-entry.js";
 import { CALLER_TABLE } from "../src/entry/stamp.js";
 import { statementWrites } from "../src/entry/statement-entry.js";
+import { eventsIn } from "../src/prove/event-marks.js";
 import { LaterLinks } from "../src/prove/later-links.js";
 import { makeExportPage, makeRecordedExportPage } from "../src/prove/make-export.js";
 import { draftKeyProof, makeKeyProof } from "../src/prove/make-proof.js";
@@ -98,6 +99,8 @@ export class StampedLedger {
   listMap: StateQuestion["listMap"] = (map, range) => this.state.entries(map, range);
   /** With them, last pages have the version that names them. */
   keyCodecs: StateQuestion["keyCodecs"];
+  /** With it, exports and states have the version that marks events. */
+  marksEvents = false;
   /** Changes what the primary records, as a dishonest one can. */
   lie: (claim: Claim) => Claim = (claim) => claim;
 
@@ -214,7 +217,7 @@ export class StampedLedger {
       keyCodecs: this.keyCodecs,
       recoveries: this.recoveries,
     };
-    const known = { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state) };
+    const known = this.#known(map, prefix);
     const pages: string[] = [];
     let cursor: string | undefined;
     do {
@@ -257,7 +260,7 @@ export class StampedLedger {
       keyCodecs: this.keyCodecs,
       recoveries: this.recoveries ?? [],
     };
-    const known = { lastChange: lastChangeOf(this.state, map), firstStamp: firstStamp(this.state) };
+    const known = this.#known(map, prefix);
     return [...this.#follow((cursor = from) => makeRecordedExportPage(this.prover, { ...question, ...known, cursor }))];
   }
 
@@ -276,6 +279,7 @@ export class StampedLedger {
       at,
       state,
       listMap,
+      knowledge: this.#known(map, prefix).knowledge,
       keyCodecs: this.keyCodecs,
       recoveries: this.recoveries ?? [],
     };
@@ -285,6 +289,13 @@ export class StampedLedger {
   finish(draft: Draft): string {
     const entry = this.record(this.lie(draft.claim));
     return this.sign().run(draft.finish(entry));
+  }
+
+  #known(map: string, prefix: string) {
+    const { state } = this;
+    const hasNoKeys = prefix !== "" && state.entries(map, { prefix: utf8(prefix) }).length === 0;
+    const knowledge = this.marksEvents ? { wasEvent: eventsIn(state), hasNoKeys } : undefined;
+    return { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state), knowledge };
   }
 
   *#follow(make: (cursor: string | undefined) => Making<string | Draft>): Generator<string> {

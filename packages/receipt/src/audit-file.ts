@@ -27,6 +27,8 @@ export interface AuditFileOptions {
   /** Nothing signs the title and the issuer of the report. With either, the file has version 2. */
   readonly title?: string | undefined;
   readonly issuer?: string | undefined;
+  /** The page shows times in this zone, such as `Europe/Berlin`. The file then has version 4. */
+  readonly timeZone?: string | undefined;
 }
 
 /**
@@ -36,8 +38,8 @@ export interface AuditFileOptions {
  * const html = auditFileStart(pem) + pages.map(auditFilePage).join("") + auditFileEnd();
  */
 export function auditFileStart(serviceCertificate: string, options: AuditFileOptions = {}): string {
-  const { version, title, issuer } = options;
-  return `${VIEWER}\n${DATA_START}\n${firstLine(serviceCertificate, { version, title, issuer })}`;
+  const { version, title, issuer, timeZone } = options;
+  return `${VIEWER}\n${DATA_START}\n${firstLine(serviceCertificate, { version, title, issuer, timeZone })}`;
 }
 
 /** Whether this release, or an earlier one, writes exactly this viewer. */

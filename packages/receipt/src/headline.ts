@@ -1,5 +1,6 @@
 /** Chooses the first line and the colour, which are all that many readers see. */
 import type { Valid } from "@sealane/verify";
+import { isBroken } from "@sealane/verify/internal";
 
 /**
  * - `good`: the ledger holds every part, and the reader's own certificate fits.
@@ -18,6 +19,7 @@ export interface Headline {
 export function headlineOf(verdict: Valid, isOwnCertificate: boolean): Headline {
   const title = isOwnCertificate ? verdict.title : `Anybody could have made this. It says: ${verdict.title}`;
   if (verdict.kind === "audit-file" && verdict.facts.events?.missing) return { tone: "bad", title };
+  if ("viewer" in verdict && isBroken(verdict.facts)) return { tone: "bad", title };
   if (verdict.result !== "proven" || !isOwnCertificate) return { tone: "open", title };
   return { tone: verdict.level === "asserted" ? "asserted" : "good", title };
 }

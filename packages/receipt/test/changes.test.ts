@@ -5,7 +5,7 @@ import { StampedLedger } from "../../ledger/test/stamped.js";
 import { csvOf } from "../src/page/audit/csv.js";
 import { decide } from "../src/page/audit/decide.js";
 import { search } from "../src/page/audit/rows.js";
-import { periodText } from "../src/page/audit/time.js";
+import { Zone } from "../src/page/audit/time.js";
 import { APRIL, fileOf, MARCH } from "./exports.js";
 
 function reportOf(...writes: [records: Record<string, string>, caller?: string][]) {
@@ -66,6 +66,7 @@ test("the search finds what the page shows, in either form of an accent", async 
 });
 
 test("a period names its last day only if it has all of that day", () => {
+  const periodText = (since, until) => new Zone().period(since, until);
   expect(periodText(MARCH, APRIL)).toBe("2026-03-01 through 2026-03-31 (UTC)");
   expect(periodText(MARCH + 1, APRIL)).toBe("2026-03-01 00:00:00.001 through 2026-03-31 (UTC)");
   expect(periodText(0, APRIL + 1)).toBe("From the beginning until 2026-04-01 00:00:00.001 (UTC)");

@@ -4,6 +4,7 @@ export type { ListedEvent } from "./audit-file/batches.js";
 export { EVENTS_FORMAT_3 } from "./audit-file/events.js";
 export { INDEX_MAP, indexKeys, RANGE_EVENTS, rangeOf, TAG } from "./audit-file/index-keys.js";
 export { eventDigest } from "./audit-file/layers.js";
+export { isTimeZone } from "./audit-file/lines.js";
 export {
   addNotices,
   type IndexedScope,
@@ -16,6 +17,7 @@ export {
 } from "./audit-file/listing.js";
 export { RowTag } from "./audit-file/row-tag.js";
 export { describeFinding } from "./describe/describe.js";
+export { isUnusedPrefix } from "./describe/logs.js";
 export { TIMESTAMPS_UNCHECKED, timestampProblems } from "./describe/timestamps.js";
 export { keyDifference } from "./keys/asked-key.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";
@@ -23,7 +25,8 @@ export { doubtOf, firstCodecOf, readingOf, type ShownChange } from "./keys/readi
 export { type KeyPart, namedBytes, typedBytes, typedText } from "./keys/typed-key.js";
 export { mishapOf } from "./kinds.js";
 export { unansweredOf } from "./level.js";
-export { formatWithCodecs } from "./proof/document.js";
+export { EXPORT_FORMAT_4, formatWithCodecs, STATE_FORMAT_3 } from "./proof/document.js";
+export { eventKeyIn, isBroken, looksLikeEvent } from "./proof/numbering.js";
 export { openRecoveries } from "./proof/open-recoveries.js";
 export { readServices } from "./receipt/as-given.js";
 export { refusedFor } from "./refusal.js";

@@ -14,6 +14,8 @@ const VIEWER_CHARS_MIN = 50_000;
 const MAIL_LINE_CHARS_MAX = 4_096;
 /** A mailer may mark its line break with `=` or `!`. */
 const MAIL_BREAK = /[=!]?[\r\n]+ ?/g;
+/** `--json` prints `ok`, and `verify` returns `result`. No evidence has such a member. */
+const VERDICT = /[{,]\s*"(ok"\s*:\s*(true|false)|result"\s*:\s*"(proven|limited|refused|unchecked)")/;
 const ORIGINAL = "Ask for the original file";
 const SAVED = `this page was saved again from a browser, so do not rely on anything that it shows. ${ORIGINAL}`;
 const WRAPPED = "its long lines were wrapped, as a mailer does";
@@ -36,6 +38,8 @@ export function mishapOfUnknown(file: Uint8Array | string): ReceiptError | undef
 export function mishapOfJson(file: Uint8Array | string, ascii: string): ReceiptError | undefined {
   if (/"proof"\s*:\s*"\{\\"format\\":\\"sealane/.test(ascii))
     return malformed(`this is the whole result of proof(). ${ORIGINAL}, which is the text of its member "proof"`);
+  if (VERDICT.test(ascii))
+    return malformed(`this is a verdict in JSON, which anybody can write. ${ORIGINAL} that it is about`);
   if (/^\{\s*"error"\s*:\s*\{/.test(ascii))
     return malformed("this is an error that a node has answered with. Read it, and ask for the file again");
   const isJson = (text: Uint8Array | string): boolean => Object.keys(membersIn(text)).length > 0;

@@ -12,7 +12,7 @@ import { progress } from "./progress.js";
 import type { RecordFlags } from "./record-options.js";
 import { askedAsBytes, descriptionLines, descriptionOf, type MakersFlags } from "./render.js";
 import { writeVerifiedFile } from "./verified-file.js";
-import { warnOfOtherKey, warnOfUnusedMap } from "./warnings.js";
+import { warnOfOtherKey, warnOfUnusedMap, warnOfUnusedPrefix } from "./warnings.js";
 import { firstTarget, openWitnessing, witnessFile } from "./witnessing.js";
 
 export interface AuditFileFlags extends SubjectFlags {
@@ -22,10 +22,11 @@ export interface AuditFileFlags extends SubjectFlags {
   readonly json?: boolean;
   readonly title?: string;
   readonly issuer?: string;
+  readonly timeZone?: string;
 }
 
 /** For a state, and for a period from the files of a ledger. `report` of a client makes neither. */
-type Content<Facts> = Omit<FileSource<Facts>, "title" | "issuer">;
+type Content<Facts> = Omit<FileSource<Facts>, "title" | "issuer" | "timeZone">;
 
 /** A file that the library makes. It calls `onPage` for each page. */
 type Report<Facts> = (onPage: (page: Omit<ExportPage<Facts>, "page">) => void) => AsyncIterable<string>;
@@ -57,6 +58,7 @@ export async function writeAuditFile<Facts extends AuditFacts | StateFacts>(
   const description =
     verdict === undefined ? maker.describe(facts, { ...typed, now: Date.now() }) : descriptionOf(verdict, typed);
   warnOfUnusedMap(io, facts);
+  warnOfUnusedPrefix(io, facts);
   if (flags.endpoint === undefined) warnOfOtherKey(io, facts, flags.prefix);
   const { isWhole, level } = description;
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
@@ -75,7 +77,7 @@ async function save<Facts>(
   io: Io,
   target: NewFile,
   maker: Maker<Facts>,
-  { title, issuer, serviceCert, checksWhole }: AuditFileFlags & { readonly checksWhole: boolean },
+  { title, issuer, timeZone, serviceCert, checksWhole }: AuditFileFlags & { readonly checksWhole: boolean },
 ): Promise<{ readonly facts: Facts; readonly verdict: Valid | undefined }> {
   const stop = new AbortController();
   const { signal } = stop;
@@ -87,7 +89,7 @@ async function save<Facts>(
   async function* parts(content: Content<Facts> | Report<Facts>): AsyncGenerator<string> {
     const shown = progress(io);
     const report: Report<Facts> =
-      typeof content === "function" ? content : (onPage) => fileParts({ ...content, title, issuer }, onPage);
+      typeof content === "function" ? content : (onPage) => fileParts({ ...content, title, issuer, timeZone }, onPage);
     try {
       yield* report((page) => {
         shown.advance(page.changes.length, page.time);

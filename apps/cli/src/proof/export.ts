@@ -22,7 +22,7 @@ export interface ExportFlags extends AuditFileFlags {
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledger?: LedgerFlags): Promise<void> {
-  const { from: since, to, title, issuer } = flags;
+  const { from: since, to, title, issuer, timeZone } = flags;
   const endpoint = changesEndpointOf(flags);
   const { record, callers } = more;
   const prefix = prefixIn(flags);
@@ -40,7 +40,7 @@ export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledg
         if (since >= until) throw new CliError(`--from is in the future. The service's time is ${until.toISOString()}`);
         if (to !== undefined && until < to)
           io.warnLine(`sealane: --to is in the future, so the period ends now, before ${until.toISOString()}.`);
-        const asked = { from: since, to: until, ...prefix, endpoint, record, callers, title, issuer, signal };
+        const asked = { from: since, to: until, ...prefix, endpoint, record, callers, title, issuer, timeZone, signal };
         const trust = { serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) };
         await write(async function* (onPage) {
           // The command adds the checkpoint afterwards, so a file is left if witnesses fail.

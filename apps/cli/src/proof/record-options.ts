@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { isTimeZone } from "@sealane/verify/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
@@ -35,11 +36,21 @@ export interface RecordFlags {
   readonly witnesses: WitnessFlags | undefined;
 }
 
-/** Nothing signs these two texts, and the report says so. */
+/** Nothing signs the title and the issuer, and the report says so. */
 export function addReportOptions(command: Command): Command {
   return command
     .option("--title <text>", "the title of the report", reportText)
-    .option("--issuer <name>", "the organisation that issues the report", reportText);
+    .option("--issuer <name>", "the organisation that issues the report", reportText)
+    .option(
+      "--time-zone <name>",
+      "the zone in which the page shows times, such as Europe/Berlin; it moves no date",
+      zone,
+    );
+}
+
+function zone(name: string): string {
+  if (isTimeZone(name)) return name;
+  throw new InvalidArgumentError("Expected the name of a time zone, such as Europe/Berlin.");
 }
 
 function reportText(text: string): string {

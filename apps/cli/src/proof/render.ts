@@ -80,6 +80,7 @@ export function exportJson(facts: AuditFacts): object {
     basis,
     isOver,
     hasOlder,
+    ...notesJson(facts),
     ...anchorJson(facts),
   };
 }
@@ -94,8 +95,13 @@ export function stateJson(facts: StateFacts): object {
     keys,
     older,
     mayOmitRecoveries,
+    ...notesJson(facts),
     ...anchorJson(facts),
   };
+}
+
+function notesJson({ began, hasNoKeys, numbering }: AuditFacts | StateFacts): object {
+  return { began: began === undefined ? undefined : iso(began), hasNoKeys, numbering };
 }
 
 /** A key or a value is the text that the ledger has, or `{ hex }` if it is no text. */
@@ -109,6 +115,7 @@ export function changeJson(row: AuditRow): object {
     migration: migrationOf(caller),
     user: user && { ...user, txId: formatTxId(user.txId) },
     key: shownBytes(key),
+    event: row.event,
     ...what,
     decoded: codecs && { key: decoded(key, codecs.key), value: value && decoded(value, codecs.value) },
     ...{ head, removal: removal && { ...removal, time: iso(removal.time) }, copies },
@@ -131,6 +138,7 @@ export function changeLine(row: AuditRow): string {
     removal && `by ${JSON.stringify(removal.who)} at ${iso(removal.time)}`,
     head,
     copies && `${copies} times`,
+    row.event === "changed" && "(changes an event)",
   ];
   // Further quotes would make the JSON key 7 look like the key "7".
   const name = bytesText(key, codecs?.key, (text) =>

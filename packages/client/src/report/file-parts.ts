@@ -9,6 +9,7 @@ export interface FileSource<Facts> {
   readonly version: 1 | 2;
   readonly title?: string | undefined;
   readonly issuer?: string | undefined;
+  readonly timeZone?: string | undefined;
   /** The records of all users. A file with a prefix is for one customer, so it never gets them. */
   readonly callers?: AsyncIterable<ExportPage> | undefined;
   readonly pages: AsyncIterable<ExportPage<Facts>>;
@@ -16,7 +17,7 @@ export interface FileSource<Facts> {
 
 /** The start waits for the first page, so that a refusal comes before a web server says 200. */
 export async function* fileParts<Facts>(
-  { pem, version, title, issuer, callers, pages }: FileSource<Facts>,
+  { pem, version, title, issuer, timeZone, callers, pages }: FileSource<Facts>,
   onPage: (page: Omit<ExportPage<Facts>, "page">) => void,
 ): AsyncGenerator<string, void> {
   let start: string | undefined;
@@ -24,7 +25,7 @@ export async function* fileParts<Facts>(
     if (start === undefined) {
       // The page has the prefix that counts, because an endpoint may choose one itself.
       const users = callers !== undefined && membersIn(page).prefix === "" ? callers : undefined;
-      start = auditFileStart(pem, { version: users === undefined ? version : 2, title, issuer });
+      start = auditFileStart(pem, { version: users === undefined ? version : 2, title, issuer, timeZone });
       if (users !== undefined) start += auditFilePage(CALLERS_LINE);
       for await (const each of users ?? []) {
         yield start + auditFilePage(each.page);

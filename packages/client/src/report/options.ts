@@ -31,6 +31,11 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   readonly title?: string | undefined;
   readonly issuer?: string | undefined;
   /**
+   * The page shows its times in this zone, such as `Europe/Berlin`. Default: UTC. It does not move
+   * `from` or `to`.
+   */
+  readonly timeZone?: string | undefined;
+  /**
    * Has the ledger record that no change is missing. With a published log, it then waits for the
    * next time stamp. Default: only with a policy of witnesses, or with `checkpoints` of `open`.
    */
@@ -50,7 +55,7 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   readonly checkpoints?: { readonly log: LogSource; readonly policy?: string | undefined } | false | undefined;
   /**
    * Hears of each checked page. The `facts` of the last one say whether the period is complete.
-   * Without this function, the process gets a warning if it is not.
+   * Without this function, the process gets a warning if it is not, or if no key has the prefix.
    */
   readonly onPage?:
     | ((page: {

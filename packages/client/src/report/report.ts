@@ -1,7 +1,7 @@
 /** Makes the auditor's file of a period. A program loads this with its first report. */
 
 import { describeExport } from "@sealane/receipt/audit";
-import { RECORDS_MAP } from "@sealane/verify/internal";
+import { isTimeZone, isUnusedPrefix, RECORDS_MAP } from "@sealane/verify/internal";
 import { quoted } from "@sealane/verify/parts";
 import { callOptionsOf } from "../call-options.js";
 import { malformed } from "../errors.js";
@@ -20,18 +20,20 @@ const TEXT_CHARS_MAX = 200;
 const NO_CALLERS =
   'a report with a prefix has no roles, because "callers" would show all users. `proof` with "callers" shows one';
 const OPTIONS: Known<ReportOptions> = {
-  ...{ from: ANY, to: ANY, prefix: ANY, title: ANY, issuer: ANY, record: FLAG, callers: FLAG },
+  ...{ from: ANY, to: ANY, prefix: ANY, title: ANY, issuer: ANY, timeZone: ANY, record: FLAG, callers: FLAG },
   ...{ endpoint: ANY, checkpoints: ANY, onPage: ANY, ...OF_TRUST, ...OF_A_CALL },
 };
 
 /** @param own - The log of an embedded ledger. @throws {ClientError} */
 export async function makeReport(client: Client, options: ReportOptions, own?: Anchoring): Promise<ReportStream> {
   refuseUnknown("report", options, OPTIONS);
-  const { from: since = new Date(0), to, prefix, title, issuer, endpoint, checkpoints, signal } = options;
+  const { from: since = new Date(0), to, prefix, title, issuer, timeZone, endpoint, checkpoints, signal } = options;
   requirePeriod(since, to);
   textsIn({ prefix, title, issuer, endpoint });
   if ([title, issuer].some((text) => text !== undefined && (text.trim() === "" || text.length > TEXT_CHARS_MAX)))
     throw malformed(`"title" and "issuer" have 1 to ${TEXT_CHARS_MAX} characters`);
+  if (timeZone !== undefined && !isTimeZone(timeZone))
+    throw malformed('"timeZone" must be the name of a time zone, such as "Europe/Berlin"');
   let anchoring = checkpoints === false ? undefined : own;
   if (checkpoints !== undefined && checkpoints !== false) anchoring = publishedLog(checkpoints, options);
   // Time stamps and witnesses cover "complete" only through an entry that says so.
@@ -50,7 +52,7 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
   if (since >= until) throw malformed(`"from" is in the future. The ledger's time is ${until.toISOString()}`);
 
   const source = {
-    ...{ pem: trust.serviceCertificate, title, issuer },
+    ...{ pem: trust.serviceCertificate, title, issuer, timeZone },
     callers: callers ? proofs.callers({ ...call, until, record }) : undefined,
     pages: proofs.pages({ ...call, since, until, endpoint, record, ...("prefix" in options && { prefix }) }),
   };
@@ -65,6 +67,10 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
 function warnOfLimits({ facts }: Parameters<NonNullable<ReportOptions["onPage"]>>[0]): void {
   if (facts?.keyCodecs?.length === 0 && facts.map !== RECORDS_MAP)
     process.emitWarning(`a report is about the map ${quoted(facts.map)}, which never had an entry`, "Sealane");
+  if (facts !== undefined && isUnusedPrefix(facts)) {
+    const prefix = quoted(new TextDecoder().decode(facts.prefix));
+    process.emitWarning(`a report is about the prefix ${prefix}, which no key has. Check its spelling`, "Sealane");
+  }
   const description = facts && describeExport(facts, { now: Date.now() });
   if (description?.isWhole === false)
     process.emitWarning(`a report cannot show that it is complete. It says: ${description.title}`, "Sealane");

@@ -1,6 +1,7 @@
 /**
  * Makes proofs and exports from the files of a ledger, when no service is left
- * (docs/spec/proofs.md §5.4). It verifies the whole ledger first, and keeps only a few numbers.
+ * (docs/spec/proofs.md §5.4). It verifies the whole ledger first, and keeps only a few numbers, also
+ * for each log of an export.
  */
 
 import type { CryptoSuite } from "@sealane/crypto";
@@ -20,6 +21,7 @@ import { timeOf } from "../entry/stamp.js";
 import { LedgerError } from "../errors.js";
 import { verifiedEntries } from "../verify/verify-ledger.js";
 import { receiptOf } from "./build-receipt.js";
+import { EVENTS_TABLE, EventTrail } from "./event-marks.js";
 import { type ExportQuestion, makeExportPage } from "./make-export.js";
 import { makeKeyProof } from "./make-proof.js";
 import { encodeTyped, needOfKey, needOfPrefix, withLaterCodec } from "./named-codecs.js";
@@ -29,8 +31,7 @@ import { hasPrefix } from "./page-room.js";
 /** A page reads in order, and looks at one signature for each level of the tree. */
 const WINDOWS_MAX = 8;
 const WINDOW_BYTES = 1_048_576;
-/** Each key is the prefix of a log, a zero byte and a number (docs/spec/node.md §5.12). */
-const EVENTS_TABLE = "sealane.events";
+const SLASH = 0x2f;
 
 export interface LedgerProverOptions {
   readonly suite: CryptoSuite;
@@ -52,6 +53,8 @@ export interface FromLedger<T> {
   readonly hasMap: boolean;
   /** Set if a period has events of a log with a name, and that name begins with the prefix. */
   readonly hasNamedLog?: true;
+  /** Set if the prefix and a slash begin the name of a log. */
+  readonly hasLogWithSlash?: true;
 }
 
 /** What a walk knows after some entry. */
@@ -70,10 +73,15 @@ interface Survey {
   codecs: readonly KeyCodec[];
   lastCodecs: readonly KeyCodec[];
   hasNamedLog?: true;
+  hasLogWithSlash?: true;
+  /** Set once a key with the prefix was written. */
+  hasKeys?: true;
 }
 
 interface Question {
   readonly map: string;
+  /** It gets the changes of the prefix. */
+  readonly events?: EventTrail;
   readonly key?: Uint8Array;
   readonly prefix?: Uint8Array;
   readonly since?: number;
@@ -123,8 +131,13 @@ export async function provePeriod(
   const { map, since, until } = period;
   const at = until === undefined ? undefined : { time: until - 1 };
   const given = typeof period.prefix === "string" ? utf8(period.prefix) : period.prefix;
-  const { survey, prover, reader, ...found } = await surveyOf(source, { map, prefix: given, since, at }, options);
-  const { lastChange, firstStamp, recoveries } = survey;
+  const events = new EventTrail();
+  const { survey, prover, reader, ...found } = await surveyOf(
+    source,
+    { map, prefix: given, since, at, events },
+    options,
+  );
+  const { lastChange, firstStamp, recoveries, hasNamedLog, hasLogWithSlash, hasKeys } = survey;
   const prefix = bytesOf(period.prefix, survey, "prefix");
   const { keyCodecs } = needOfPrefix(map, prefix, codecsFor(prefix, survey, "prefix"));
   const question = {
@@ -136,6 +149,8 @@ export async function provePeriod(
     lastChange,
     firstStamp,
     recoveries,
+    // The walk has looked for the prefix as it was given.
+    knowledge: { wasEvent: events.wasEvent, hasNoKeys: given.length > 0 && !hasKeys && equalBytes(prefix, given) },
   };
   async function* pages(): AsyncGenerator<string, void> {
     for (let cursor: unknown; ; ) {
@@ -145,7 +160,7 @@ export async function provePeriod(
       if (cursor === undefined) return;
     }
   }
-  return { ...found, ...(survey.hasNamedLog && { hasNamedLog: true }), made: pages() };
+  return { ...found, ...(hasNamedLog && { hasNamedLog }), ...(hasLogWithSlash && { hasLogWithSlash }), made: pages() };
 }
 
 /** Before its first write, a map lacks every key under any codec. */
@@ -223,7 +238,7 @@ async function surveyOf(source: LedgerSource, question: Question, options: Ledge
   };
 }
 
-function note(survey: Survey, entry: DecodedEntry, { map, key, prefix, since, at }: Question): void {
+function note(survey: Survey, entry: DecodedEntry, { map, key, prefix, since, at, events }: Question): void {
   const { view, seqno, writeSet } = entry;
   const time = timeOf(writeSet);
   if (time !== undefined) {
@@ -239,9 +254,18 @@ function note(survey: Survey, entry: DecodedEntry, { map, key, prefix, since, at
   const changes = writeSet.find(({ name }) => name === map);
   if (changes === undefined) return;
   survey.lastChange = seqno;
-  const isOfNamedLog = ([id]: readonly [Uint8Array, Uint8Array]) => prefix && id[0] !== 0 && hasPrefix(id, prefix);
-  if (map === RECORDS_MAP && isInPeriod && !isLater && writesOf(writeSet, EVENTS_TABLE)?.some(isOfNamedLog))
-    survey.hasNamedLog = true;
+  if (prefix !== undefined) {
+    const keys = [...changes.writes.map(([each]) => each), ...changes.removes].filter((each) =>
+      hasPrefix(each, prefix),
+    );
+    if (keys.length > 0) survey.hasKeys = true;
+    if (keys.length > 0 && map === RECORDS_MAP) {
+      events?.add(entry, keys);
+      const logs = writesOf(writeSet, EVENTS_TABLE)?.filter(([id]) => id[0] !== 0 && hasPrefix(id, prefix)) ?? [];
+      if (isInPeriod && !isLater && logs.length > 0) survey.hasNamedLog = true;
+      if (logs.some(([id]) => id[prefix.length] === SLASH)) survey.hasLogWithSlash = true;
+    }
+  }
   if (key === undefined || survey.next > 0) return;
   const isKey = (other: Uint8Array): boolean => equalBytes(other, key);
   if (!changes.writes.some(([written]) => isKey(written)) && !changes.removes.some(isKey)) return;

@@ -5,10 +5,12 @@
  */
 
 import type { KeyCodec } from "@sealane/verify";
+import { EXPORT_FORMAT_4 } from "@sealane/verify/internal";
 import { EXPORT_FORMAT, EXPORT_FORMAT_2 } from "@sealane/verify/parts";
 import { hex, type TxId } from "@sealane/wire";
 import { type Change, readStamp, type Stamped, type StampedMap } from "../entry/stamp.js";
 import { openCursor, sealCursor } from "./cursor.js";
+import { type Knowledge, notesOf } from "./notes.js";
 import { indicesFrom, type KeylessProver, type Making, notHeld, PageMaker, type Prover } from "./page-maker.js";
 import { hasPrefix, PageRoom } from "./page-room.js";
 import { firstFrom, hasOlder, type Period, spannedBy } from "./period.js";
@@ -27,6 +29,8 @@ export interface ExportQuestion extends Period {
   readonly keyCodecs?: readonly KeyCodec[] | undefined;
   /** The first transaction of each recovery, ascending. Without them, the page has version 1. */
   readonly recoveries?: readonly TxId[] | undefined;
+  /** With it, the pages have version 4. That needs `recoveries` too. */
+  readonly knowledge?: Knowledge | undefined;
   /** Returns the first entry from this one on that may change a key with the prefix. */
   readonly skip?: ((at: number) => Making<number>) | undefined;
 }
@@ -53,7 +57,8 @@ export function* makeExportPage(prover: Prover | KeylessProver, question: Export
   const { page, own, end } = yield* filled(prover, question, covered, { at, index });
   if (end !== undefined) return page.write({ ...own, next: `${page.covered}-${end.at}-${end.index}` });
   const found = recoveries && (yield* spannedBy(recoveries, question, prover.committed));
-  return page.write({ ...own, keyCodecs, ...(yield* endOf(prover, page, found)) });
+  const notes = yield* lastNotes(page, question, prover.committed.seqno);
+  return page.write({ ...own, keyCodecs, ...notes, ...(yield* endOf(prover, page, found)) });
 }
 
 /**
@@ -77,18 +82,25 @@ export function* makeRecordedExportPage(
   return {
     claim: { type: "period", ...period, keyCodecs, changes, recoveries: seqnosOf(found) },
     *finish(statement) {
-      return page.write({ ...own, keyCodecs, ...(yield* endOf(prover, page, found, statement)) });
+      const notes = yield* lastNotes(page, question, statement.seqno - 1);
+      return page.write({ ...own, keyCodecs, ...notes, ...(yield* endOf(prover, page, found, statement)) });
     },
   };
 }
 
+/** A whole map needs no `after`, because it shows its own first transaction after the period. */
+function lastNotes(page: PageMaker, question: ExportQuestion, last: number): ReturnType<typeof notesOf> {
+  return notesOf(page, question, question.prefix.length > 0 ? last : undefined);
+}
+
 /** @param given - Where the cursor points, if there is one. */
 function* filled(prover: Prover | KeylessProver, question: ExportQuestion, covered: number, given: ExportPosition) {
-  const { map, prefix, since, until, cursor, recoveries } = question;
+  const { map, prefix, since, until, cursor, recoveries, knowledge } = question;
   if (Math.max(given.at, covered) > prover.committed.seqno) notHeld(given.at); // this node is behind
   const page = new PageMaker(prover, covered);
   const end = yield* fill(page, question, cursor === undefined ? { at: yield* startOf(question), index: 0 } : given);
-  const format = recoveries === undefined ? EXPORT_FORMAT : EXPORT_FORMAT_2;
+  const earlier = recoveries === undefined ? EXPORT_FORMAT : EXPORT_FORMAT_2;
+  const format = knowledge === undefined ? earlier : EXPORT_FORMAT_4;
   return { page, end, own: { format, map, prefix, since, until, hasOlder: hasOlder(question) || undefined, cursor } };
 }
 
@@ -100,7 +112,7 @@ function* startOf({ since, lastChange, firstStamp }: ExportQuestion): Making<num
 
 /** @returns Where the next page begins; undefined after the last one. */
 function* fill(page: PageMaker, question: ExportQuestion, start: ExportPosition): Making<ExportPosition | undefined> {
-  const { map, prefix, until, lastChange, skip } = question;
+  const { map, prefix, until, lastChange, skip, knowledge } = question;
   const isWhole = prefix.length === 0;
   const room = new PageRoom();
   for (let at = start.at; at <= lastChange; at++) {
@@ -130,7 +142,12 @@ function* fill(page: PageMaker, question: ExportQuestion, start: ExportPosition)
       room.countChange(change);
     if (end === first) continue;
     room.countTransaction(stamped);
-    yield* page.add(entry, stamped, { map, shown: indicesFrom(first, end), content: true });
+    yield* page.add(entry, stamped, {
+      map,
+      shown: indicesFrom(first, end),
+      content: true,
+      wasEvent: knowledge?.wasEvent,
+    });
     if (isWanted(own.changes[end])) return { at, index: end };
   }
   return undefined;

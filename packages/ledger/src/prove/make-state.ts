@@ -5,6 +5,7 @@
  * page.
  */
 import type { KeyCodec } from "@sealane/verify";
+import { STATE_FORMAT_3 } from "@sealane/verify/internal";
 import { STATE_FORMAT, stateDigestBytes } from "@sealane/verify/parts";
 import { fromHex, hex, type TxId } from "@sealane/wire";
 import { firstStamp, lastChangeOf, lastTime, type StampedState, trailHead } from "../entry/add-stamp.js";
@@ -14,6 +15,7 @@ import { assert } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";
 import { openCursor, sealCursor } from "./cursor.js";
 import type { LaterLinks } from "./later-links.js";
+import { type Knowledge, notesOf } from "./notes.js";
 import { type Making, notHeld, PageMaker, type Prover } from "./page-maker.js";
 import { hasPrefix, PageRoom } from "./page-room.js";
 import { firstFrom, spannedBy } from "./period.js";
@@ -47,6 +49,8 @@ export interface StateQuestion {
   readonly keyCodecs?: readonly KeyCodec[] | undefined;
   /** The first transaction of each recovery, ascending. */
   readonly recoveries: readonly TxId[];
+  /** With it, the pages have version 3. */
+  readonly knowledge?: Knowledge | undefined;
   /** Returns what earlier pages of the state with this id have left, or else new links. */
   linksFor(id: string): LaterLinks;
 }
@@ -73,7 +77,7 @@ interface Progress {
  * @throws {RangeError} for an invalid cursor.
  */
 export function* makeStatePage(prover: Prover, question: StateQuestion): Making<string | Draft> {
-  const { map, prefix, at, cursor, state, keyCodecs } = question;
+  const { map, prefix, at, cursor, state, keyCodecs, knowledge } = question;
   // Each earlier recovery may have lost the last value of some key.
   const period = { since: 0, until: at + 1, firstStamp: firstStamp(state) };
   assert(period.firstStamp !== undefined && (lastTime(state) ?? 0) > at, "the ledger has a stamp after the time");
@@ -85,7 +89,7 @@ export function* makeStatePage(prover: Prover, question: StateQuestion): Making<
   if (Math.max(progress.end, progress.covered) > prover.committed.seqno) notHeld(progress.end); // this node is behind
   const page = new PageMaker(prover, progress.covered);
   const isLast = yield* fill(prover, page, question, progress);
-  const own = { format: STATE_FORMAT, map, prefix, at, cursor };
+  const own = { format: knowledge === undefined ? STATE_FORMAT : STATE_FORMAT_3, map, prefix, at, cursor };
   const { index, end, pages, keys, older, digest, id } = progress;
   if (!isLast) {
     const parts = [progress.at, index, page.covered, end, pages + 1, keys, older, hex(digest), id] as const;
@@ -95,7 +99,8 @@ export function* makeStatePage(prover: Prover, question: StateQuestion): Making<
   return {
     claim: { type: "state", map, prefix, keyCodecs, until: at + 1, keys, older, digest, recoveries: seqnosOf(found) },
     *finish(statement) {
-      return page.write({ ...own, keyCodecs, ...(yield* endOf(prover, page, found, statement)) });
+      const notes = yield* notesOf(page, { ...period, knowledge }, statement.seqno - 1);
+      return page.write({ ...own, keyCodecs, ...notes, ...(yield* endOf(prover, page, found, statement)) });
     },
   };
 }
@@ -116,7 +121,7 @@ function progressIn(parts: readonly string[]): Progress {
 /** Moves `progress` on. @returns Whether the state has ended. */
 function* fill(prover: Prover, page: PageMaker, question: StateQuestion, progress: Progress): Making<boolean> {
   const { suite, committed } = prover;
-  const { map, prefix, state, listMap } = question;
+  const { map, prefix, state, listMap, knowledge } = question;
   const links = question.linksFor(progress.id);
   links.survey ??=
     listMap && new StateSurvey({ map, prefix, state, listMap, end: progress.end, committed: committed.seqno });
@@ -153,7 +158,7 @@ function* fill(prover: Prover, page: PageMaker, question: StateQuestion, progres
     }
     progress.keys += shown.length;
     room.countTransaction(stamped);
-    yield* page.add(entry, stamped, { map, shown, content: true });
+    yield* page.add(entry, stamped, { map, shown, content: true, wasEvent: knowledge?.wasEvent });
     progress.index = live[shown.length] ?? 0;
     if (progress.index > 0) return false;
   }

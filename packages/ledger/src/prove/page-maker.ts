@@ -4,7 +4,7 @@
  */
 
 import type { CryptoSuite } from "@sealane/crypto";
-import { formatWithCodecs } from "@sealane/verify/internal";
+import { formatWithCodecs, RECORDS_MAP } from "@sealane/verify/internal";
 import {
   EXPORT_FORMAT,
   type ExportPage,
@@ -35,6 +35,7 @@ import { assert, LedgerError } from "../errors.js";
 import { DIGEST_BYTES } from "../limits.js";
 import { MerkleTree } from "../tree/merkle-tree.js";
 import { receiptOf } from "./build-receipt.js";
+import { marksIn, type WasEvent } from "./event-marks.js";
 import { makeConsistencyReceipt } from "./vouch.js";
 
 /** The longest page of version 1. The clients that ask for one take answers of up to 8 MiB. */
@@ -76,6 +77,8 @@ export interface Selection {
   /** Their indices, ascending. Only a state may skip some. */
   readonly shown: readonly number[];
   readonly content: boolean;
+  /** With it, the changes of events get their marks. */
+  readonly wasEvent?: WasEvent | undefined;
 }
 
 type Opening = Making<OpenedTransaction>;
@@ -184,9 +187,9 @@ export class PageMaker {
     return { txId: { view, seqno }, hashes, writeSetDigest, claimsDigest: claims };
   }
 
-  #open(txId: TxId, stamped: Stamped, { map, shown: indices, content }: Selection): OpenedStamp {
+  #open(entry: DecodedEntry, stamped: Stamped, { map, shown: indices, content, wasEvent }: Selection): OpenedStamp {
     const { suite, secrets } = this.#prover;
-    const commitment = secrets.keysFor(suite, txId.seqno).committer.open(txId, stamped);
+    const commitment = secrets.keysFor(suite, entry.seqno).committer.open(entry, stamped);
     const index = stamped.maps.findIndex(({ name }) => name === map);
     const own = stamped.maps[index];
     const committed = commitment.maps[index];
@@ -205,13 +208,15 @@ export class PageMaker {
       return { count, first, before: cover(nodes, 0, first), after: cover(nodes, end, count) };
     };
     const first = indices[0] ?? 0;
+    const markOf = wasEvent && map === RECORDS_MAP ? marksIn(entry, wasEvent) : undefined;
     let end = first;
     const shown = indices.map((at) => {
       const [change, hidden] = [own.changes[at], committed.changes[at]?.value];
       assert(change !== undefined && hidden !== undefined, "each change has a commitment");
       const gap = at > end ? { count: at - end, hashes: cover(committed.changes, end, at) } : undefined;
       end = at + 1;
-      return { key: change.key, value: reveal(hidden, change.value), previous: change.previous, gap };
+      const { key, value, previous } = change;
+      return { key, value: reveal(hidden, value), previous, gap, event: markOf?.(key) };
     });
     const codecs = (): OpenedStamp["codecs"] => {
       const place = stamped.maps.findIndex(({ name }) => name === CODECS_MAP);

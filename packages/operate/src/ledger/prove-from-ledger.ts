@@ -113,7 +113,7 @@ export async function* exportFromLedger(options: LedgerExportOptions): AsyncGene
   const found = await provePeriod(source, question, checks);
   // The prefix `shop-1` would show the events of `shop-10/`.
   if (found.hasNamedLog && typeof prefix === "string" && /[^/]$/.test(prefix)) {
-    const advice = `For one log, give "${prefix}/"`;
+    const advice = found.hasLogWithSlash ? `For one log, give "${prefix}/"` : "Give a log's whole name, with its slash";
     throw new OperateError("bad-option", `this prefix would show every log whose name begins so. ${advice}`);
   }
   const end = endOf(found, map);

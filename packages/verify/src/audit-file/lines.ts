@@ -25,6 +25,10 @@ const DATA_END = "end";
 const VERSION = 2;
 /** Version 3 has a time stamp of entries of which a restore has lost some. */
 const FORK_VERSION = 3;
+/** Exactly the files with a time zone have version 4. They may have all that the others have. */
+const ZONE_VERSION = 4;
+/** The form of a name such as `Europe/Berlin`, or of an offset such as `+05:30`. */
+const ZONE = /^[\w+/:-]{1,64}$/;
 /** A page has about 24 MiB at most. An escape of `auditFilePage` counts as one character. */
 const LINE_CHARS_MAX = PROOF_BYTES_MAX;
 /** An escape of `auditFilePage`, an escaped backslash, or an escape that the next piece ends. */
@@ -48,6 +52,8 @@ export interface AuditFileHead {
   /** The maker of the file has chosen these two texts. */
   readonly title?: string | undefined;
   readonly issuer?: string | undefined;
+  /** The page shows times in this zone, such as `Europe/Berlin`. */
+  readonly timeZone?: string | undefined;
 }
 
 /** Whether a file begins as a web page does, and so is no other kind of proof. Give 64 bytes. */
@@ -91,20 +97,34 @@ export function firstLine(
     timestamps,
     title,
     issuer,
+    timeZone,
   }: { readonly version?: 1 | 2 | undefined } & Omit<AuditFileHead, "viewer" | "serviceCertificate"> = {},
 ): string {
   const stamps = timestamps && fileTimestamps.write(timestamps);
-  const needed = (title ?? issuer) === undefined ? version : VERSION;
+  let needed: number = (title ?? issuer) === undefined ? version : VERSION;
+  if (hasFork(timestamps)) needed = FORK_VERSION;
+  if (timeZone !== undefined) needed = ZONE_VERSION;
   return auditFilePage(
     JSON.stringify({
-      version: hasFork(timestamps) ? FORK_VERSION : needed,
+      version: needed,
       serviceCertificate,
       title,
       issuer,
+      timeZone,
       checkpoint,
       timestamps: stamps,
     }),
   );
+}
+
+/** Whether a file can name this zone, and this runtime knows it. */
+export function isTimeZone(name: unknown): name is string {
+  try {
+    return typeof name === "string" && ZONE.test(name) && Boolean(new Intl.DateTimeFormat("en", { timeZone: name }));
+  } catch (error) {
+    if (error instanceof RangeError) return false;
+    throw error;
+  }
 }
 
 /** @param json - One page of an export. Its spelling may change, but never its value. */
@@ -180,25 +200,32 @@ export async function readCertificate(lines: AsyncIterator<string>): Promise<str
 export async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<AuditFileHead, "viewer">> {
   const line = await lines.next();
   if (line.done === true) throw cutOff();
-  const { version, serviceCertificate, checkpoint, timestamps, title, issuer, ...others } = membersIn(line.value);
-  if (typeof version === "number" && version > FORK_VERSION)
+  const { version, serviceCertificate, checkpoint, timestamps, title, issuer, timeZone, ...others } = membersIn(
+    line.value,
+  );
+  if (typeof version === "number" && version > ZONE_VERSION)
     throw new ReceiptError("malformed", `the file has version ${version}. Use a newer release of Sealane`);
   const isKnown =
     (version === VERSION ||
       version === FORK_VERSION ||
+      version === ZONE_VERSION ||
       (version === 1 && (checkpoint ?? title ?? issuer) === undefined)) &&
     Object.keys(others).length === 0;
   const hasText =
     typeof serviceCertificate === "string" &&
     isOptionalText(checkpoint) &&
     isOptionalText(title) &&
-    isOptionalText(issuer);
+    isOptionalText(issuer) &&
+    isOptionalText(timeZone) &&
+    (version === ZONE_VERSION ? ZONE.test(timeZone ?? "") : timeZone === undefined);
   try {
     const stamps = timestamps === undefined ? undefined : fileTimestamps.read(timestamps);
-    const isWhole = isKnown && hasText && hasFork(stamps) === (version === FORK_VERSION) && !line.value.includes("<");
-    if (isWhole && timestamps === undefined) return { serviceCertificate, checkpoint, title, issuer };
-    if (isWhole && checkpoint !== undefined)
-      return { serviceCertificate, checkpoint, title, issuer, timestamps: stamps };
+    const fitsForks = version === ZONE_VERSION || hasFork(stamps) === (version === FORK_VERSION);
+    if (isKnown && hasText && fitsForks && !line.value.includes("<")) {
+      const head = { serviceCertificate, checkpoint, title, issuer, ...(timeZone !== undefined && { timeZone }) };
+      if (timestamps === undefined) return head;
+      if (checkpoint !== undefined) return { ...head, timestamps: stamps };
+    }
   } catch (error) {
     if (!(error instanceof TypeError || error instanceof WireError)) throw error;
   }

@@ -10,6 +10,7 @@ import { openRecoveries } from "../proof/open-recoveries.js";
 import { quoted, visibleText } from "../visible-text.js";
 import { eventWords } from "./events.js";
 import { keyWords } from "./keys.js";
+import { logWords } from "./logs.js";
 import {
   bytesField,
   callerField,
@@ -98,11 +99,12 @@ function isLinked({ change }: ProofFacts): boolean {
 
 /** Says whether the period is complete, and who vouches for that. */
 export function describeExport(facts: AuditFacts, checked: Checked = {}): Description {
-  const { changes, isOver, hasOlder, prefix, events } = facts;
+  const { isOver, hasOlder, prefix, events } = facts;
   const log = events && eventWords(events, facts.until);
   const period = events?.isState ? [] : [field("From", iso(facts.since)), field("Before", iso(facts.until))];
   const about = keyWords(facts, checked.asked);
-  const fields = [...period, ...(log?.fields ?? [field("Map", facts.map), ...about.fields])];
+  const own = logWords(facts, about.name);
+  const fields = [...period, ...(log?.fields ?? [field("Map", facts.map), ...about.fields, ...own.fields])];
   const parts =
     events === undefined
       ? [
@@ -115,7 +117,7 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
           limit("An event says what the database said, also about who made the change."),
         ];
   if (facts.erasures !== undefined) parts.push(sideWords(facts.erasures, facts, checked, "each erasure and notice"));
-  parts.push(...(log?.limits ?? about.parts));
+  parts.push(...(log?.limits ?? [...about.parts, ...own.parts]));
   if (events?.missing) parts.push(limit("Some events were changed or removed, and the ledger has no record of that."));
   if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
@@ -124,39 +126,41 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   else if (hasOpenRecovery(facts, checked)) state = "may be incomplete because of a recovery or restore";
   else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
   else if (levelOfPages(facts, checked.isWitnessed === true) === "unconfirmed") state = "may not be complete";
-  const count = `${counted(changes, "change")}${prefix.length > 0 ? ` of keys with the prefix ${about.name}` : ""}`;
-  let title = `${log?.subject ?? "The period"} ${log?.state ?? state}: ${log?.count ?? count + about.inMap + about.doubt}`;
+  const lack = (log ?? own).state;
+  let title = `${log?.subject ?? "The period"} ${lack ?? state}: ${log?.count ?? own.count + about.inMap + about.doubt}`;
   const isNameOpen = facts.hasOtherLogsOnly === true && checked.isLogAsked !== true;
   if (isNameOpen) {
     title = `The period has events of other logs, and none of ${quoted(events?.log ?? "")}`;
     parts.push(limit("Nothing signs that name, so anyone can have changed it. Say which log you asked for."));
   }
-  const isWhole = isOver && !isNameOpen && !about.doubt && log?.state === undefined;
+  const isWhole = isOver && !isNameOpen && !about.doubt && lack === undefined;
   return ended(facts, checked, { title, isWhole, fields, parts });
 }
 
 /** Says whether these are all values of the moment. */
 export function describeState(facts: StateFacts, checked: Checked = {}): Description {
-  const { map, prefix, at, keys, older } = facts;
+  const { map, at, older } = facts;
   const about = keyWords(facts, checked.asked);
-  const fields = [field("At", iso(at)), field("Map", map), ...about.fields];
+  const own = logWords(facts, about.name);
+  const fields = [field("At", iso(at)), field("Map", map), ...about.fields, ...own.fields];
   const parts = [
     holds("The signed ledger proves each value, its caller and its time by the operators' clock."),
     vouching(facts, "these were the values at that moment, and that no key is left out"),
     ...about.parts,
+    ...own.parts,
     ...(facts.mayOmitRecoveries ? [EARLIER_STATE] : []),
   ];
   if (older > 0)
     parts.push(limit(`An earlier release wrote the values of ${counted(older, "further key")}. They cannot be shown.`));
   let state = "is complete";
-  if (older > 0) state = "is not complete";
+  if (own.state !== undefined) state = own.state;
+  else if (older > 0) state = "is not complete";
   else if (about.doubt || !isSound(facts, checked) || timeAhead(facts, checked)) state = "may not be complete";
   else if (hasOpenRecovery(facts, checked)) state = "may be incomplete because of a recovery or restore";
-  const count = `${counted(keys, "key")}${prefix.length > 0 ? ` with the prefix ${about.name}` : ""}`;
   const unless =
     facts.mayOmitRecoveries && state === "is complete" ? ", unless an earlier restore has lost writes" : "";
-  const title = `The state at ${iso(at)} ${state}: ${count}${about.inMap}${about.doubt}${unless}`;
-  return ended(facts, checked, { title, isWhole: !about.doubt, fields, parts });
+  const title = `The state at ${iso(at)} ${state}: ${own.count}${about.inMap}${about.doubt}${unless}`;
+  return ended(facts, checked, { title, isWhole: !about.doubt && own.state === undefined, fields, parts });
 }
 
 /** Adds what all three share. The last part names the level. */

@@ -16,6 +16,10 @@ export const TIMESTAMPS_UNCHECKED = limit(
   "The file has time stamps. They count only if `sealane verify` gets the authority's certificate from you.",
 );
 const WRITE_ALONE = limit("The time stamp does not show that the key had no later change.");
+const EARLY_END = limit(
+  "This file has an earlier format, which does not date the first entry after its end. So its time stamps do not show " +
+    "whether a clock that was ahead has moved a change out of the file's time. A new file shows that.",
+);
 const OLD_COPY = "An old copy of the ledger, which lacks later changes, gives such a file too.";
 
 /** Something that time stamps leave open, in words for the headline and in full. */
@@ -62,6 +66,7 @@ export function withTimestamps(own: Description, dated: Dated): Description {
       ...held.map((what) => holds(`An authority that you trust has stamped ${what}.`)),
       ...[...problems, ...pauses].map(({ text }) => limit(text)),
       ...(end?.type === "write" ? [WRITE_ALONE] : []),
+      ...(dated.mayEndEarly ? [EARLY_END] : []),
       WORTH,
     ],
   };

@@ -41,6 +41,9 @@ export const STATE_FORMAT = "sealane/state/1";
 const PROOF_FORMAT_3 = "sealane/proof/3";
 const EXPORT_FORMAT_3 = "sealane/export/3";
 const STATE_FORMAT_2 = "sealane/state/2";
+/** Each page of these marks its events. The last one may have notes, and the codecs of its keys. */
+export const EXPORT_FORMAT_4 = "sealane/export/4";
+export const STATE_FORMAT_3 = "sealane/state/3";
 export const BUNDLE_FORMAT = "sealane/bundle/1";
 export const BUNDLE_FORMAT_2 = "sealane/bundle/2";
 /** The longest proof or page. It leaves room for indentation, and for UTF-16. */
@@ -121,8 +124,12 @@ const hidden = object({ salt: optional(salt), is: optional(anyContent), digest: 
 const change = { key: content, value: hidden, previous: number };
 /** In a state, these hidden changes lie between a shown change and the one before it. */
 const gap = optional(object({ count, hashes }));
+/** The entry has appended this event, or has changed or removed one that was appended before. */
+const event = optional(textField((given) => (["appended", "changed"] as const).find((each) => each === given), String));
 const transaction = transactionWith(object, hidden, object(change));
 const stateTransaction = transactionWith(object, hidden, object({ ...change, gap }));
+const markedTransaction = transactionWith(object, hidden, object({ ...change, event }));
+const markedStateTransaction = transactionWith(object, hidden, object({ ...change, gap, event }));
 /** The entry that records a statement. `salt` is that of its caller. */
 const statement = object({ ...entry, time, salt, text });
 /** A transaction of which only the time is shown. */
@@ -165,10 +172,20 @@ const ofPeriod = {
   cursor: optional(text),
   next: optional(text),
 };
+/** Only a last page has these. */
+const notes = {
+  keyCodecs: optional(keyCodecs),
+  /** The time of the ledger's first entry. */
+  began: optional(time),
+  /** The first entry after the period or the moment. Its leaf follows those of the transactions. */
+  after: optional(timed),
+  /** No key had the prefix when the page was made. */
+  hasNoKeys: optional(yes),
+};
 const keyProof = object({ ...ofKey, ...common });
-const exportPage = object({ ...ofPeriod, ...common });
+const exportPage = object({ ...ofPeriod, ...common, ...notes, transactions: list(markedTransaction) });
 const ofState = { format: text, map: text, prefix: content, at: time, cursor: optional(text), next: optional(text) };
-const statePage = object({ ...ofState, ...common, transactions: list(stateTransaction) });
+const statePage = object({ ...ofState, ...common, ...notes, transactions: list(markedStateTransaction) });
 
 /** A page of version 1 has a part of the members of version 2. */
 export const KEY_PROOFS: Formats<KeyProof> = new Map<unknown, Field<KeyProof>>([
@@ -178,23 +195,25 @@ export const KEY_PROOFS: Formats<KeyProof> = new Map<unknown, Field<KeyProof>>([
 ]);
 export const EXPORT_PAGES: Formats<ExportPage> = new Map<unknown, Field<ExportPage>>([
   [EXPORT_FORMAT, objectInOrder({ ...ofPeriod, ...common1 })],
-  [EXPORT_FORMAT_2, exportPage],
+  [EXPORT_FORMAT_2, object({ ...ofPeriod, ...common })],
   [EXPORT_FORMAT_3, object({ ...ofPeriod, ...common, keyCodecs })],
+  [EXPORT_FORMAT_4, exportPage],
 ]);
 export const STATE_PAGES: Formats<StatePage> = new Map<unknown, Field<StatePage>>([
-  [STATE_FORMAT, statePage],
+  [STATE_FORMAT, object({ ...ofState, ...common, transactions: list(stateTransaction) })],
   [STATE_FORMAT_2, object({ ...ofState, ...common, transactions: list(stateTransaction), keyCodecs })],
+  [STATE_FORMAT_3, statePage],
 ]);
 const PAGES = new Map<unknown, Field<Page>>([...KEY_PROOFS, ...EXPORT_PAGES, ...STATE_PAGES]);
 
 type Formats<P> = ReadonlyMap<unknown, Field<P>>;
 type WithCodecs = { readonly keyCodecs?: readonly KeyCodec[] | undefined };
 export type KeyProof = TypeOf<typeof keyProof> & WithCodecs;
-export type ExportPage = TypeOf<typeof exportPage> & WithCodecs;
-export type StatePage = TypeOf<typeof statePage> & WithCodecs;
+export type ExportPage = TypeOf<typeof exportPage>;
+export type StatePage = TypeOf<typeof statePage>;
 export type Page = KeyProof | ExportPage | StatePage;
 export type OpenedStatement = TypeOf<typeof statement>;
-export type OpenedTransaction = TypeOf<typeof stateTransaction>;
+export type OpenedTransaction = TypeOf<typeof markedStateTransaction>;
 export type OpenedStamp = NonNullable<OpenedTransaction["stamp"]>;
 export type OpenedChange = OpenedStamp["changes"]["shown"][number];
 export type HiddenContent = TypeOf<typeof hidden>;
@@ -207,7 +226,12 @@ export interface ReadPage<P extends Page> {
   readonly signed: Uint8Array;
 }
 
-export function formatWithCodecs(page: object): string {
+export function marksEvents(format: unknown): boolean {
+  return format === EXPORT_FORMAT_4 || format === STATE_FORMAT_3;
+}
+
+export function formatWithCodecs(page: Pick<Page, "format">): string {
+  if (marksEvents(page.format)) return page.format;
   if ("key" in page) return PROOF_FORMAT_3;
   return "since" in page ? EXPORT_FORMAT_3 : STATE_FORMAT_2;
 }

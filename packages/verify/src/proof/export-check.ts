@@ -7,7 +7,8 @@ import { confirmExport } from "./confirm.js";
 import { EXPORT_PAGES, type ExportPage, type OpenedStamp, type OpenedTransaction, readPage } from "./document.js";
 import { falseProof } from "./errors.js";
 import type { ExportFacts, ProvenChange } from "./facts.js";
-import { PageCheck, type ProofOptions, provenChange } from "./page-check.js";
+import { NumberCheck } from "./numbering.js";
+import { notesOf, PageCheck, type ProofOptions, provenChange } from "./page-check.js";
 import { checkRecoveries } from "./recoveries.js";
 import { recordedFacts } from "./statement.js";
 
@@ -22,8 +23,8 @@ interface Listed {
 }
 
 /**
- * Its memory is that of one page. Its methods throw as `verifyProof` does. After an error, it
- * refuses everything.
+ * It keeps one page, and a few numbers for each log. Its methods throw as `verifyProof` does. After
+ * an error, it refuses everything.
  * @example
  * const check = new ExportCheck({ crypto, serviceCertificate });
  * for (const page of pages) rows.push(...(await check.add(page)));
@@ -33,6 +34,7 @@ export class ExportCheck {
   readonly #options: ProofOptions;
   readonly #pages: PageCheck;
   readonly #codecs = new ShownCodecs();
+  readonly #numbers = new NumberCheck();
   #page: ExportPage | undefined;
   #listed: Listed | undefined;
   #changes = 0;
@@ -68,6 +70,7 @@ export class ExportCheck {
     await this.#pages.add(read);
     const changes = page.transactions.flatMap((transaction) => this.#follow(page, transaction));
     if (page.prefix.length > 0) for (const change of changes) this.#codecs.add(change);
+    this.#numbers.add(page, changes);
     this.#changes += changes.length;
     this.#page = { ...page, transactions: [] };
     this.#isAdding = false;
@@ -99,7 +102,8 @@ export class ExportCheck {
             ...(start === "zero" && { isLinkedFromZero: true as const }),
           }
         : { ...recordedFacts(page.statement, { ...period, keyCodecs, type: "period" }, recoveries), isOver: true };
-    const facts = { ...rooted.anchor, ...period, ...vouched, ...this.#codecs.facts(keyCodecs) };
+    const notes = { ...notesOf(page), ...this.#numbers.facts(page) };
+    const facts = { ...rooted.anchor, ...period, ...vouched, ...notes, ...this.#codecs.facts(keyCodecs) };
     return confirmExport(facts, this.#options.reference);
   }
 

@@ -25,7 +25,7 @@ export interface ProofFacts extends Anchor, Recoveries, Confirmation, Support {
   readonly user?: UserRecord | null;
 }
 
-export interface StateFacts extends Anchor, Recoveries, Confirmation, Support {
+export interface StateFacts extends Anchor, Recoveries, Confirmation, Support, Notes {
   readonly map: string;
   /** The state has the keys that begin so. Empty for the whole map. */
   readonly prefix: Uint8Array;
@@ -37,6 +37,48 @@ export interface StateFacts extends Anchor, Recoveries, Confirmation, Support {
   /** The file has a format that names only the recoveries whose lost time includes `at`. */
   readonly mayOmitRecoveries?: true;
   readonly basis: Basis;
+}
+
+/** These rest on the word of the key that signed the file (docs/spec/proofs.md §5.10). */
+export interface Notes {
+  /** The time of the ledger's first entry, in ms since 1970, if the file names it. */
+  readonly began?: number;
+  /** No key had the prefix when the file was made. */
+  readonly hasNoKeys?: true;
+  /** Only a file with events has this, or one with keys that look like those of events. */
+  readonly numbering?: Numbering;
+}
+
+/** Numbers of one log. Both ends count. */
+export interface NumberRange {
+  /** The prefix of the log. */
+  readonly log: string;
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface Fault extends NumberRange {
+  readonly type: "missing" | "repeated" | "changed" | "removed";
+}
+
+export interface Numbering {
+  /**
+   * False if a page has a format that does not say which keys are events. All other members are
+   * then about keys that look like events, and a fault does not limit the file.
+   */
+  readonly isMarked: boolean;
+  /** How many events the file has, and in how many logs. */
+  readonly events: number;
+  readonly logs: number;
+  /** The first and the last number of the first ten logs. */
+  readonly ranges: readonly NumberRange[];
+  /** The first ten faults, with the gaps first, and the number of all. */
+  readonly faults: readonly Fault[];
+  readonly faultCount: number;
+  /** How many changes are of ordinary records whose keys look like those of events. */
+  readonly lookalikes: number;
+  /** How many events were not followed, because the file has too many logs or gaps. */
+  readonly unfollowed: number;
 }
 
 /** What a file has besides its own changes. */
@@ -69,7 +111,7 @@ export interface UserRecord {
   readonly txId: TxId;
 }
 
-export interface ExportFacts extends Anchor, Recoveries, Confirmation, Support {
+export interface ExportFacts extends Anchor, Recoveries, Confirmation, Support, Notes {
   readonly map: string;
   /** The export has the keys that begin so. Empty for the whole map. */
   readonly prefix: Uint8Array;
@@ -111,6 +153,11 @@ export interface ProvenChange {
   readonly value: Uint8Array | undefined;
   /** The entry names these codecs. Give them to `decoded`. Text keys with JSON values have none. */
   readonly codecs?: CodecForms;
+  /**
+   * The signer of an export or a state says that this change has appended an event, or has changed
+   * or removed one. Files of release 0.5.0 and earlier do not say that.
+   */
+  readonly event?: "appended" | "changed";
 }
 
 /** The root on which a proof rests, and who signed it. */

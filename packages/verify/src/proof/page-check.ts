@@ -13,9 +13,17 @@ import { checkReceipt } from "../receipt/confirm-receipt.js";
 import { consistencyIn, type Trust, trustedKey, verifyConsistencyReceipt } from "../receipt/consistency-receipt.js";
 import { ReceiptError } from "../receipt/errors.js";
 import { decideStanding, type KeyHistory, knownKeys } from "../standing.js";
-import type { OpenedChange, OpenedStamp, Page, ReadPage } from "./document.js";
+import {
+  type ExportPage,
+  marksEvents,
+  type OpenedChange,
+  type OpenedStamp,
+  type Page,
+  type ReadPage,
+  type StatePage,
+} from "./document.js";
 import { falseProof, malformed } from "./errors.js";
-import type { Anchor, Basis, ProvenChange, Reference } from "./facts.js";
+import type { Anchor, Basis, Notes, ProvenChange, Reference } from "./facts.js";
 import { Leaves, type OnLeaf } from "./leaves.js";
 
 /** The clocks of healthy nodes differ by much less (docs/spec/proofs.md §9). */
@@ -57,6 +65,7 @@ export class PageCheck {
     this.#service = service;
     if (page.recoveries !== undefined && page.root === undefined) throw malformed("it has recoveries without a root");
     for (const transaction of page.transactions) await this.#leaves.add(transaction, page.map);
+    if (!("key" in page)) await this.#addNotes(page);
     if (page.statement === undefined) return;
     if (page.root === undefined) throw malformed("it has a statement without a root");
     await this.#leaves.addStatement(page.statement);
@@ -82,6 +91,16 @@ export class PageCheck {
     const anchor = { standing, serviceId, root, rootTxId, receipt, issuedAt, last, ...ahead };
     if (standing === "current") return { anchor, word: "service" };
     return { anchor, word: keys.formerIds === undefined ? "none" : "former-key" };
+  }
+
+  /** docs/spec/proofs.md §5.10. */
+  async #addNotes(page: ExportPage | StatePage): Promise<void> {
+    const { after, began, hasNoKeys, keyCodecs, root, format } = page;
+    if (root === undefined && marksEvents(format) && (after ?? began ?? hasNoKeys ?? keyCodecs) !== undefined)
+      throw malformed("it has notes without a root");
+    if (after === undefined) return;
+    if (after.time < ("until" in page ? page.until : page.at + 1)) throw falseProof("it dates an entry before its end");
+    await this.#leaves.addTimed(after);
   }
 
   /** docs/spec/proofs.md §5.4. */
@@ -114,12 +133,30 @@ export class PageCheck {
   }
 }
 
+/** What the signer says on the last page. */
+export function notesOf({ began, hasNoKeys }: ExportPage | StatePage): Notes {
+  return { ...(began !== undefined && { began }), ...(hasNoKeys && { hasNoKeys }) };
+}
+
 /** @throws {ReceiptError} `false-proof` if the page hides the value or the caller. */
-export function provenChange(map: string, txId: TxId, stamp: OpenedStamp, { key, value }: OpenedChange): ProvenChange {
+export function provenChange(
+  map: string,
+  txId: TxId,
+  stamp: OpenedStamp,
+  { key, value, event }: OpenedChange,
+): ProvenChange {
   const { time, caller } = stamp;
   if (value.salt === undefined || caller.salt === undefined) throw falseProof("it hides a value or a caller");
   try {
-    const change = { txId, time, caller: caller.is && fromUtf8(caller.is), map, key, value: value.is };
+    const change = {
+      txId,
+      time,
+      caller: caller.is && fromUtf8(caller.is),
+      map,
+      key,
+      value: value.is,
+      ...(event && { event }),
+    };
     const record = stamp.codecs && readCodecRecord(utf8(stamp.codecs.record));
     if (record === undefined) return change;
     return {

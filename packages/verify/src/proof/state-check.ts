@@ -8,18 +8,20 @@ import { confirmState } from "./confirm.js";
 import { type OpenedTransaction, readPage, STATE_PAGES, type StatePage } from "./document.js";
 import { falseProof, malformed } from "./errors.js";
 import type { ProvenChange, StateFacts } from "./facts.js";
-import { PageCheck, type ProofOptions, provenChange } from "./page-check.js";
+import { NumberCheck } from "./numbering.js";
+import { notesOf, PageCheck, type ProofOptions, provenChange } from "./page-check.js";
 import { checkRecoveries, FIRST_VIEW } from "./recoveries.js";
 import { parseStatement, recordedFacts, stateDigestBytes } from "./statement.js";
 
 /**
- * It is used as `ExportCheck` is, and its memory is that of one page too. The ledger proves each
- * value. The recorded digest shows that these are the values of that moment, and all of them.
+ * It is used as `ExportCheck` is, and it needs as little memory. The ledger proves each value.
+ * The recorded digest shows that these are the values of that moment, and all of them.
  */
 export class StateCheck {
   readonly #options: ProofOptions;
   readonly #pages: PageCheck;
   readonly #codecs = new ShownCodecs();
+  readonly #numbers = new NumberCheck();
   #page: StatePage | undefined;
   #last: ProvenChange | undefined;
   #keys = 0;
@@ -62,6 +64,7 @@ export class StateCheck {
       this.#last = value;
       if (prefix.length > 0) this.#codecs.add(value);
     }
+    this.#numbers.add(page, values);
     this.#keys += values.length;
     this.#page = { ...page, transactions: [] };
     this.#isAdding = false;
@@ -80,7 +83,8 @@ export class StateCheck {
     const found = { map, prefix, keys: this.#keys, older: recorded.type === "state" ? recorded.older : 0 };
     const claim = { ...found, keyCodecs, type: "state", until: at + 1, digest: this.#digest } as const;
     const vouched = recordedFacts(page.statement, claim, recoveries);
-    const facts = { ...rooted.anchor, ...found, at, ...vouched, ...this.#codecs.facts(keyCodecs) };
+    const notes = { ...notesOf(page), ...this.#numbers.facts(page) };
+    const facts = { ...rooted.anchor, ...found, at, ...vouched, ...notes, ...this.#codecs.facts(keyCodecs) };
     if (keyCodecs !== undefined) return facts;
     const open = page.statement.txId.view !== FIRST_VIEW && { mayOmitRecoveries: true as const };
     return confirmState({ ...facts, ...open }, this.#options.reference);

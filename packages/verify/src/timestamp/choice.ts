@@ -43,7 +43,7 @@ export class Choice<P extends Point> {
       return chosen;
     }
     keep(closing);
-    for (const entry of [backing, span.next]) keep(entry && this.#timeline.firstOver(entry.seqno));
+    for (const entry of [backing, span.next, span.after]) keep(entry && this.#timeline.firstOver(entry.seqno));
     for (const vagueMs of VAGUE_MS)
       keep(this.#all.find(({ timeMs, isFork }) => !isFork && timeMs > closing.timeMs + vagueMs));
 

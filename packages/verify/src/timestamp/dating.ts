@@ -54,6 +54,8 @@ export interface Dated {
   readonly end?: DatedEnd;
   /** Who has stamped the end. */
   readonly authority?: string;
+  /** The file has a format that does not date the first entry after its end. */
+  readonly mayEndEarly?: true;
 }
 
 /** These facts say whether links between entries show that no change is missing. */
@@ -120,7 +122,8 @@ export class Dating {
     const span = spanOf(membersIn(lastPage));
     const backing = span.statement ?? (basis === "ledger" || isLinkedFromZero ? span.next : undefined);
     dated.end = this.#timeline.endOf(span, backing, this.#last);
-    for (const entry of [span.next, span.statement]) {
+    if (span.lacksAfter) dated.mayEndEarly = true;
+    for (const entry of [span.next, span.after, span.statement]) {
       const stamp = entry && this.#timeline.firstOver(entry.seqno);
       if (entry === undefined || stamp === undefined) continue;
       // A copy whose clock is ahead could close a period before it has ended.

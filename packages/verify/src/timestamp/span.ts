@@ -1,6 +1,7 @@
 /** Reads the time that a page speaks of, and the times of its entries. It verifies nothing. */
 import { fieldsOf } from "@sealane/wire";
 import { readTxId } from "../cose/tx-id-text.js";
+import { marksEvents } from "../proof/document.js";
 
 export interface TimedEntry {
   readonly seqno: number;
@@ -18,6 +19,10 @@ export interface Span {
   readonly inside: readonly TimedEntry[];
   /** The first entry of the page after the span. */
   readonly next: TimedEntry | undefined;
+  /** The ledger's first entry after the span. Unlike `next`, it has no link to the changes. */
+  readonly after?: TimedEntry | undefined;
+  /** The page has a prefix or a state, and a format without `after`. */
+  readonly lacksAfter?: boolean;
   readonly statement: TimedEntry | undefined;
   readonly isOfKey: boolean;
   /** A proof shows a write, and nobody has asked for another moment or for a statement. */
@@ -45,6 +50,8 @@ export function spanOf(page: Readonly<Record<string, unknown>>): Span {
     end: atTx ? { seqno: atTx.seqno } : { untilMs },
     inside,
     next: isCurrent ? undefined : all.find(isAfter),
+    after: entryOf(fieldsOf(page.after)),
+    lacksAfter: !isOfKey && !marksEvents(page.format) && (at !== undefined || page.prefix !== ""),
     statement,
     isOfKey,
     isWriteAlone: write !== undefined && statement === undefined && (isCurrent || atTx?.seqno === write.seqno),

@@ -65,13 +65,13 @@ export class Timeline<P extends Point> {
    * The earliest time stamp that shows the ledger as it was after the end of a span.
    * @param last - The seqno of the last change that the file shows, or 0.
    */
-  closing({ end, next, statement }: Span, last: number): P | undefined {
+  closing({ end, next, after, statement }: Span, last: number): P | undefined {
     if ("seqno" in end) return this.firstOver(end.seqno);
-    const after = (next ?? statement)?.seqno ?? Number.POSITIVE_INFINITY;
+    const later = (after ?? next ?? statement)?.seqno ?? Number.POSITIVE_INFINITY;
     // `timeMs` is the latest time at which it can have been made. Here the earliest one counts.
     return this.#byTime.find(
       ({ size, timeMs, accuracyMs = 0, isFork }) =>
-        size > after || (!isFork && size > last && timeMs - 2 * accuracyMs >= end.untilMs),
+        size > later || (!isFork && size > last && timeMs - 2 * accuracyMs >= end.untilMs),
     );
   }
 

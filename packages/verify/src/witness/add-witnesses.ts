@@ -46,8 +46,8 @@ export async function* addWitnesses(
     return;
   }
   let start = "";
-  const lines = readAuditLines(evidence.content, ({ viewer, serviceCertificate, title, issuer }) => {
-    start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note, timestamps, title, issuer })}`;
+  const lines = readAuditLines(evidence.content, ({ viewer, serviceCertificate, title, issuer, timeZone }) => {
+    start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note, timestamps, title, issuer, timeZone })}`;
   });
   for await (const line of lines) {
     if (pathIn(line) !== undefined) continue;
@@ -80,11 +80,11 @@ export async function pagedEvidence(file: FileContent): Promise<Extract<Evidence
 
 /** @returns The seqnos of the leaves of a page, ascending. Undefined for any other line. */
 function seqnosIn(page: Uint8Array | string): number[] | undefined {
-  const { transactions, statement, recoveries } = membersIn(page);
+  const { transactions, after, statement, recoveries } = membersIn(page);
   if (!Array.isArray(transactions)) return undefined;
   const { shown } = fieldsOf(recoveries);
   const ofRecoveries = Array.isArray(shown) ? shown.map(fieldsOf).flatMap(({ before, entry }) => [before, entry]) : [];
-  const seqnos = [...transactions, statement, ...ofRecoveries].flatMap(
+  const seqnos = [...transactions, after, statement, ...ofRecoveries].flatMap(
     (entry) => readTxId(String(fieldsOf(entry).txId))?.seqno ?? [],
   );
   return [...new Set(seqnos)].sort((a, b) => a - b);

@@ -9,6 +9,8 @@ export interface Advice {
 interface Findings {
   readonly isProven: boolean;
   readonly isBroken: boolean;
+  /** Whether the numbers of a log show a fault. */
+  readonly hasBrokenLog: boolean;
   readonly level: Level;
   readonly hasOwnCertificate: boolean;
   /** Whether the file has a checkpoint, which witnesses may have signed. */
@@ -36,9 +38,12 @@ export const REFUSED: Advice = {
   ],
 };
 
-export function adviceOf({ isProven, isBroken, level, hasOwnCertificate, hasCheckpoint }: Findings): Advice {
+export function adviceOf(findings: Findings): Advice {
+  const { isProven, isBroken, hasBrokenLog, level, hasOwnCertificate, hasCheckpoint } = findings;
   let summary = isProven || level === "unconfirmed" ? SUMMARIES[level] : OPEN;
-  if (isBroken) summary = "Do not rely on this report. Rows were changed or removed without a record.";
+  if (hasBrokenLog)
+    summary = "Do not rely on this report. Events must never change, and their numbers must have no gap.";
+  else if (isBroken) summary = "Do not rely on this report. Rows were changed or removed without a record.";
   else if (!hasOwnCertificate) summary = isProven ? UNKNOWN_ISSUER : `${UNKNOWN_ISSUER} ${OPEN}`;
   const steps = [
     !hasOwnCertificate &&

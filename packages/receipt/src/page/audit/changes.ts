@@ -2,13 +2,16 @@
  * Lays out the changes of a map: a column for each member of its values, and what each replaced.
  */
 import type { AuditRow, UserRecord } from "@sealane/verify";
+import { looksLikeEvent } from "@sealane/verify/internal";
 import { COLUMNS_MAX, cellText, columnsOf, decoded, iso } from "@sealane/verify/parts";
 import { type CodecForm, formatTxId, hex, migrationOf, PROGRAM_SUFFIX } from "@sealane/wire";
 import { type Content, fieldsOf, hasMembers, memberCell, pastOf, wholeCell } from "./fields.js";
 import { type Cell, type Line, NO_CALLER, type Row, type Table, UNVERIFIED } from "./rows.js";
+import { Zone } from "./time.js";
 
 const EMPTY: Line = { mark: "empty", text: "" };
-const FIRST_LABELS = ["Time (UTC)", "Caller", "Key"];
+const CHANGED_EVENT: Line = { mark: "changed event", text: "" };
+const NO_EVENT: Line = { mark: "no event", text: "", isPast: true };
 /** A longer name is no heading for a column. */
 const HEADING_CHARS_MAX = 40;
 /** A spreadsheet has more room than a page. Each row has a cell for each of these members. */
@@ -16,6 +19,9 @@ const CSV_COLUMNS_MAX = 64;
 
 interface Change {
   readonly before: Row;
+  readonly key: Line;
+  /** It shows beside the key if the file says which keys are events. */
+  readonly warning: Line | undefined;
   readonly value: Content;
   /** The last value of the same key in this file. */
   readonly earlier: Content | undefined;
@@ -34,7 +40,13 @@ export class ChangeRows {
   /** Whether the values are nested, or have too many members for a column each. */
   #isWide = false;
 
-  add({ time, caller, key, value, txId, absent = "removed", user, codecs }: AuditRow): void {
+  readonly #zone: Zone;
+
+  constructor(zone = new Zone()) {
+    this.#zone = zone;
+  }
+
+  add({ time, caller, key, value, txId, absent = "removed", user, codecs, event }: AuditRow): void {
     const line = value === undefined ? { mark: absent, text: "" } : lineOf(value, codecs?.value);
     const isJson = typeof line === "string" && (codecs?.value ?? "json") === "json";
     const members = isJson ? columnsOf(line) : undefined;
@@ -48,7 +60,9 @@ export class ChangeRows {
     this.#hasUnverifiedCallers ||= caller?.endsWith(PROGRAM_SUFFIX) === true;
     const id = hex(key);
     this.#changes.push({
-      before: [iso(time), callerCell(caller), lineOf(key, codecs?.key)],
+      before: [this.#zone.iso(time), callerCell(caller)],
+      key: lineOf(key, codecs?.key),
+      warning: event === "changed" ? CHANGED_EVENT : event === undefined && looksLikeEvent(key) ? NO_EVENT : undefined,
       value: members ?? line,
       earlier: this.#last.get(id),
       after: [formatTxId(txId), ...(user === undefined ? [] : [userCell(user)])],
@@ -57,20 +71,23 @@ export class ChangeRows {
     else this.#last.set(id, members ?? line);
   }
 
-  end(): Omit<Table, "name"> {
+  /** @param isMarked - Whether the file says which keys are events. */
+  end(keyLabel = "Key", isMarked = false): Omit<Table, "name"> {
+    const first = [`Time (${this.#zone.name})`, "Caller", keyLabel];
     const names = [...this.#members];
     const hasRest = this.#needsRest || names.length === 0;
-    const rows: Row[] = this.#changes.map(({ before, value, earlier, after }) => [
+    const rows: Row[] = this.#changes.map(({ before, key, warning, value, earlier, after }) => [
       ...before,
+      isMarked && warning !== undefined ? [key, warning] : key,
       ...names.map((name) => memberCell(name, value, earlier)),
       ...(hasRest ? [this.#restCell(value, earlier)] : []),
       ...after,
     ]);
     const values = [...names.map((text) => ({ text })), ...(hasRest ? [names.length === 0 ? "Value" : "Other"] : [])];
     const table = {
-      labels: [...FIRST_LABELS, ...values, "Transaction", ...(this.#hasUsers ? ["Caller had"] : [])],
+      labels: [...first, ...values, "Transaction", ...(this.#hasUsers ? ["Caller had"] : [])],
       rows,
-      values: { start: FIRST_LABELS.length, end: FIRST_LABELS.length + values.length },
+      values: { start: first.length, end: first.length + values.length },
       hasUnverifiedCallers: this.#hasUnverifiedCallers,
     };
     if (!this.#isWide) return table;

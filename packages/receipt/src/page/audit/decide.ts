@@ -9,7 +9,7 @@ import {
   type Verdict,
   verify,
 } from "@sealane/verify";
-import { readServices, TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
+import { isBroken, readServices, TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
 import { isOtherSigner, quoted, visibleText } from "@sealane/verify/parts";
 import { hex } from "@sealane/wire";
 import { type Headline, headlineOf } from "../../headline.js";
@@ -17,7 +17,7 @@ import { reasonOf, sentenceOf, witnessesOf } from "../../reader.js";
 import { type Advice, adviceOf, REFUSED } from "./advice.js";
 import { ChangeRows } from "./changes.js";
 import { LOG_LABELS, LOG_VALUES, logRowOf, type Row, type Table } from "./rows.js";
-import { momentText, periodText } from "./time.js";
+import { Zone } from "./time.js";
 
 /** Web Crypto needs a promise for each hash, which takes longer than the hash. */
 const crypto = suiteCrypto(nobleVerifier);
@@ -39,6 +39,7 @@ export interface Trusted {
   readonly certificate?: Chosen | undefined;
   readonly policy?: Chosen | undefined;
   readonly hasCheckpoint?: boolean;
+  readonly timeZone?: string | undefined;
 }
 
 export interface Decision extends Headline, Advice {
@@ -57,15 +58,26 @@ export interface Decision extends Headline, Advice {
   readonly subject?: string;
   /** The period of the changes, or the moment of a state. */
   readonly period?: string;
+  readonly began?: string;
   /** What the file says of itself, unless the title says it. */
   readonly claim?: string;
   /** A sentence for each witness of the reader's policy that has signed. */
   readonly witnesses?: readonly string[];
 }
 
+/** What a pass through the file has found. It takes long, and the words for it do not. */
+export interface Pass {
+  readonly verdict: Verdict<(typeof KINDS)[number]> | ReceiptError;
+  readonly rows: { readonly ofLog: readonly Row[]; readonly ofMap: ChangeRows };
+}
+
 export async function decide(file: FileContent, trusted: Trusted): Promise<Decision> {
-  const { carried, certificate, policy } = trusted;
-  const rows = { ofLog: [] as Row[], ofMap: new ChangeRows() };
+  return decisionOf(await passThrough(file, trusted), trusted);
+}
+
+export async function passThrough(file: FileContent, trusted: Trusted): Promise<Pass> {
+  const { carried, certificate, policy, timeZone } = trusted;
+  const rows = { ofLog: [] as Row[], ofMap: new ChangeRows(new Zone(timeZone)) };
   try {
     const verdict = await verify(file, {
       crypto,
@@ -81,19 +93,46 @@ export async function decide(file: FileContent, trusted: Trusted): Promise<Decis
         }
       },
     });
-    if (verdict.error === undefined) return accepted(verdict, rows, trusted, await placeOf(verdict, certificate));
-    const { result, error, title } = verdict;
-    // A damaged certificate in the file is the file's fault.
-    if (error.code === "bad-service-certificate" && certificate === undefined) return failure(error.message);
-    const why = reasonOf(verdict, KINDS, policy !== undefined);
-    if (certificate !== undefined && isOtherSigner(error))
-      return { ...failure(why + OTHER_KEY, result), needsOtherCertificate: true };
-    const refusal = failure(why, result);
-    return error.code === "below-level" || error.name === "WitnessError" ? { ...refusal, title } : refusal;
+    return { verdict, rows };
   } catch (error) {
-    if (error instanceof ReceiptError) return failure(error.message, "unchecked");
+    if (error instanceof ReceiptError) return { verdict: error, rows };
     throw error;
   }
+}
+
+/** Whether the reader's certificate has each key that the file carries. */
+export function hasCarriedKeys({ carried, certificate }: Trusted): boolean {
+  const keysOf = (given: Uint8Array | string): string[] => readServices(given).map(({ key }) => hex(key.spki));
+  try {
+    const own = keysOf(certificate?.content ?? carried);
+    return keysOf(carried).every((key) => own.includes(key));
+  } catch (error) {
+    if (error instanceof ReceiptError) return false;
+    throw error;
+  }
+}
+
+/**
+ * Whether a pass with the carried certificate stands for one that has its keys. The verdict on a
+ * file without a signature does not say which key vouches for it.
+ */
+export function isFinal({ verdict }: Pass): boolean {
+  if (verdict instanceof ReceiptError) return true;
+  return verdict.error === undefined ? !verdict.facts.isUnsigned : !isOtherSigner(verdict.error);
+}
+
+export async function decisionOf({ verdict, rows }: Pass, trusted: Trusted): Promise<Decision> {
+  const { certificate, policy } = trusted;
+  if (verdict instanceof ReceiptError) return failure(verdict.message, "unchecked");
+  if (verdict.error === undefined) return accepted(verdict, rows, trusted, await placeOf(verdict, certificate));
+  const { result, error, title } = verdict;
+  // A damaged certificate in the file is the file's fault.
+  if (error.code === "bad-service-certificate" && certificate === undefined) return failure(error.message);
+  const why = reasonOf(verdict, KINDS, policy !== undefined);
+  if (certificate !== undefined && isOtherSigner(error))
+    return { ...failure(why + OTHER_KEY, result), needsOtherCertificate: true };
+  const refusal = failure(why, result);
+  return error.code === "below-level" || error.name === "WitnessError" ? { ...refusal, title } : refusal;
 }
 
 export function failure(reason: string, result: "refused" | "unchecked" = "refused"): Decision {
@@ -104,8 +143,8 @@ export function failure(reason: string, result: "refused" | "unchecked" = "refus
 
 function accepted(
   verdict: Valid<(typeof KINDS)[number]>,
-  rows: { readonly ofLog: readonly Row[]; readonly ofMap: ChangeRows },
-  { certificate: own, hasCheckpoint = false }: Trusted,
+  rows: Pass["rows"],
+  { certificate: own, hasCheckpoint = false, timeZone }: Trusted,
   place: string,
 ): Decision {
   const { result, level, fields, facts } = verdict;
@@ -116,18 +155,25 @@ function accepted(
       : `The service of your certificate ${place}${visibleText(own.name)} ${facts.isUnsigned ? "vouches for its root" : "signed it"}. This is the fingerprint of the service's key:`;
   const events = "events" in facts ? facts.events : undefined;
   const ofLog = events?.isState ? "Rows" : "Events";
+  const { numbering } = facts;
+  const isMarked = numbering?.isMarked === true;
+  const isOfEvents =
+    isMarked && !facts.isUnsigned && numbering.events === ("keys" in facts ? facts.keys : facts.changes);
   const ofMap = verdict.kind === "state-file" ? "Values" : "Changes";
   const table: Table =
     events === undefined
-      ? { name: ofMap, ...rows.ofMap.end() }
+      ? { name: isOfEvents ? "Events" : ofMap, ...rows.ofMap.end(isOfEvents ? "Event" : "Key", isMarked) }
       : { name: ofLog, labels: LOG_LABELS[ofLog], rows: rows.ofLog, values: LOG_VALUES };
   const part = events?.row === undefined ? "" : "one row of ";
-  const subject = `${table.name} of ${part}${quoted(events?.table ?? events?.log ?? facts.map)}`;
+  const logs = facts.prefix.length === 0 ? "all logs" : quoted(new TextDecoder().decode(facts.prefix));
+  const subject = `${table.name} of ${isOfEvents ? logs : part + quoted(events?.table ?? events?.log ?? facts.map)}`;
+  const zone = new Zone(timeZone);
   const hasOwnCertificate = own !== undefined;
   const headline = headlineOf(verdict, hasOwnCertificate);
   const advice = adviceOf({
     isProven: result === "proven",
     isBroken: headline.tone === "bad",
+    hasBrokenLog: isBroken(facts),
     level,
     hasOwnCertificate,
     hasCheckpoint,
@@ -136,9 +182,10 @@ function accepted(
   const hasTimestamps = parts.some(({ text }) => text === TIMESTAMPS_UNCHECKED.text);
   const summary = advice.summary + (hasTimestamps ? " This page cannot check the file's time stamps." : "");
   const witnesses = (verdict.witnessed?.cosignatures ?? []).map(
-    ({ witness, time }) => `The witness ${quoted(witness)} signed at ${momentText(1_000 * time)} (UTC).`,
+    ({ witness, time }) => `The witness ${quoted(witness)} signed at ${zone.moment(1_000 * time)}.`,
   );
-  const about = { serviceId: facts.serviceId, subject, period: periodOf(verdict), witnesses };
+  const began = facts.began === undefined ? "" : `The ledger began ${zone.moment(facts.began)}`;
+  const about = { serviceId: facts.serviceId, subject, period: periodOf(verdict, zone), began, witnesses };
   const words = hasOwnCertificate ? {} : withoutCertificate(verdict, headline);
   return { ...headline, ...words, ...advice, ...about, summary, result, level, fields, parts, signer, table };
 }
@@ -157,7 +204,7 @@ function withoutCertificate({ result, title }: Valid, { tone }: Headline): Pick<
   return result === "proven" ? { title: NOT_CHECKED, claim: `${claim}.` } : { title: `${NOT_CHECKED}. ${claim}` };
 }
 
-function periodOf({ kind, facts }: Valid<(typeof KINDS)[number]>): string {
-  if (kind === "state-file") return `As of ${momentText(facts.at)} (UTC)`;
-  return facts.events?.isState ? `As of ${momentText(facts.until - 1)} (UTC)` : periodText(facts.since, facts.until);
+function periodOf({ kind, facts }: Valid<(typeof KINDS)[number]>, zone: Zone): string {
+  if (kind === "state-file") return `As of ${zone.moment(facts.at)}`;
+  return facts.events?.isState ? `As of ${zone.moment(facts.until - 1)}` : zone.period(facts.since, facts.until);
 }

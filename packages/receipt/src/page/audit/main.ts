@@ -3,7 +3,18 @@ import { DATA_START, linesOf, readFirstLine, visibleText } from "@sealane/verify
 import { errorMessage, utf8 } from "@sealane/wire";
 import { create } from "../../create.js";
 import { find } from "../find.js";
-import { type Chosen, type Decision, decide, failure, NO_SIGNER } from "./decide.js";
+import {
+  type Chosen,
+  type Decision,
+  decisionOf,
+  failure,
+  hasCarriedKeys,
+  isFinal,
+  NO_SIGNER,
+  type Pass,
+  passThrough,
+  type Trusted,
+} from "./decide.js";
 import { showRows } from "./table.js";
 import { wordsOf } from "./text.js";
 
@@ -22,8 +33,11 @@ const progress = find("#progress", HTMLProgressElement);
 const files: { certificate?: readonly File[]; policy?: readonly File[] | undefined } = {};
 /** What the maker of the file calls it and themselves. */
 let stated: { readonly title?: string | undefined; readonly issuer?: string | undefined } = {};
-/** Counts the checks, so that a newer one ends an older one. */
+/** These count the checks and the passes through the file, so that a newer one ends an older one. */
 let checks = 0;
+let passes = 0;
+/** The newest pass, if it uses the certificate that the file carries. */
+let carriedPass: { readonly policy: File | undefined; readonly pass: Promise<Pass> } | undefined;
 /** Whether the reader wants to see the details. A bad verdict and a print show them anyway. */
 let wantsDetails = false;
 
@@ -34,12 +48,24 @@ async function check(): Promise<void> {
   let decision: Decision;
   try {
     const pieces = dataPieces();
-    const { serviceCertificate: carried, title, issuer, checkpoint } = await readFirstLine(linesOf(pieces));
+    const [policy, [first, ...others] = []] = [files.policy?.[0], files.certificate];
+    const { serviceCertificate: carried, title, issuer, checkpoint, timeZone } = await readFirstLine(linesOf(pieces));
     stated = { title, issuer };
-    const trusted = { carried, policy: await read(files.policy?.[0]), hasCheckpoint: checkpoint !== undefined };
-    const [first, ...others] = files.certificate ?? [];
-    const decideWith = async (file: File | undefined) =>
-      decide(chunksOf(pieces, number), { ...trusted, certificate: await read(file) });
+    const common = { carried, policy: await read(policy), hasCheckpoint: checkpoint !== undefined, timeZone };
+    const decideWith = async (file: File | undefined): Promise<Decision> => {
+      const trusted = { ...common, certificate: await read(file) };
+      const begin = (given: Trusted): Promise<Pass> => {
+        if (number !== checks) throw new Error("a newer check has begun");
+        carriedPass = undefined;
+        return passThrough(chunksOf(pieces, ++passes), given);
+      };
+      if (hasCarriedKeys(trusted)) {
+        if (carriedPass === undefined || carriedPass.policy !== policy) carriedPass = { policy, pass: begin(common) };
+        const pass = await carriedPass.pass;
+        if (file === undefined || isFinal(pass)) return decisionOf(pass, trusted);
+      }
+      return decisionOf(await begin(trusted), trusted);
+    };
     decision = await decideWith(first);
     for (const file of others) if (decision.needsOtherCertificate) decision = await decideWith(file);
   } catch (error) {
@@ -52,14 +78,14 @@ async function read(file: File | undefined): Promise<Chosen | undefined> {
   return file && { name: file.name, content: new Uint8Array(await file.slice(0, CHOSEN_BYTES_MAX).arrayBuffer()) };
 }
 
-/** The file without its viewer. It ends early if a newer check has begun. */
+/** The file without its viewer. It ends early if a newer pass has begun. */
 async function* chunksOf(pieces: readonly string[], number: number): AsyncGenerator<Uint8Array> {
   progress.max = pieces.reduce((sum, piece) => sum + piece.length, 1);
   progress.value = 0;
   yield utf8(`<!doctype html>\n${DATA_START}\n`);
   for (const piece of pieces) {
     const bytes = utf8(piece);
-    for (let at = 0; at < bytes.length && number === checks; at += BYTES_PER_TASK) {
+    for (let at = 0; at < bytes.length && number === passes; at += BYTES_PER_TASK) {
       const chunk = bytes.subarray(at, at + BYTES_PER_TASK);
       yield chunk;
       progress.value += chunk.length;
@@ -119,12 +145,13 @@ function foldDetails(): void {
 }
 
 /** A file that proves nothing does not get to show its own words. */
-function showHead({ subject, period = "" }: Partial<Decision>): void {
+function showHead({ subject, period = "", began = "" }: Partial<Decision>): void {
   const { title, issuer } = subject === undefined ? {} : stated;
   const name = title === undefined ? (subject ?? "Records of a Sealane ledger") : shortened(title);
   document.title = name;
   find("#name", HTMLElement).replaceChildren(...wordsOf(name));
   find("#period", HTMLElement).replaceChildren(...wordsOf(period));
+  find("#began", HTMLElement).replaceChildren(...wordsOf(began));
   // Nobody has signed the title, so the signed subject stands beside it.
   find("#subject", HTMLElement).textContent = title === undefined ? "" : (subject ?? "");
   setMargin("--title", name.length > MARGIN_CHARS_MAX ? `${name.slice(0, MARGIN_CHARS_MAX)}…` : name);

@@ -10,7 +10,7 @@ export type Line =
   | {
       readonly mark: string;
       readonly text: string;
-      /** Whether it tells what a change has replaced. The CSV leaves such lines out. */
+      /** Whether it is a remark, such as what a change has replaced. The CSV leaves those out. */
       readonly isPast?: true;
     };
 export type Cell = Line | readonly Line[];

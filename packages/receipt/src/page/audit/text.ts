@@ -1,6 +1,6 @@
 /** Puts a line into the document, so that no character hides and no word breaks. */
-import { visibleText } from "@sealane/verify/parts";
 import { create } from "../../create.js";
+import { piecesOf } from "./hidden.js";
 import { type Line, UNVERIFIED } from "./rows.js";
 
 /** Each press of a line's button shows this much more. */
@@ -66,17 +66,7 @@ function fragmentOf(text: string): Node {
 
 /** Names each character that the verifier would escape, instead of obeying it. */
 function visible(text: string): readonly (string | Node)[] {
-  // The pieces have no backslash, so every escape in them is the verifier's.
-  const pieces = text.split("\\").map((piece) => visibleText(piece).split(/((?:\\u[\da-f]{4})+)/));
-  return pieces.flatMap((parts, at) => [
-    ...(at > 0 ? ["\\"] : []),
-    ...parts.flatMap<string | Node>((part, index) =>
-      index % 2 === 0 ? wordsOf(part) : marksOf(JSON.parse(`"${part}"`)),
-    ),
-  ]);
-}
-
-function marksOf(hidden: string): Node[] {
-  const nameOf = (character: string) => `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
-  return [...hidden].map((character) => create("span", "mark", nameOf(character)));
+  return piecesOf(text).flatMap((piece) =>
+    typeof piece === "string" ? wordsOf(piece) : create("span", "mark", piece.name),
+  );
 }

@@ -61,7 +61,7 @@ export function endpointQuestion(
 /** An application may have used `record` and `at` before the node did. They stay its own. */
 function proofParameters(query: Query, used: ReadonlySet<string | symbol>, isMap: boolean): Query {
   const { record, at, ...others } = query;
-  const isOwnRecord = used.has("record") && (record !== "true" || !["2", "3"].includes(query.proofVersion ?? ""));
+  const isOwnRecord = used.has("record") && (record !== "true" || !["2", "3", "4"].includes(query.proofVersion ?? ""));
   const isOwnAt = used.has("at") && isMap && query.until !== undefined;
   return {
     ...others,

@@ -50,7 +50,7 @@ export function proofQuestion(asking: Asking, history: KeyHistory | MapHistory, 
   const { parts, past } = asking;
   const { log } = parts;
   const { proofVersion = "1" } = query;
-  if (!["1", "2", "3"].includes(proofVersion)) throw malformed('The parameter "proofVersion" must be 1, 2 or 3.');
+  if (!/^[1-4]$/.test(proofVersion)) throw malformed('The parameter "proofVersion" must be 1, 2, 3 or 4.');
   const isState = "prefix" in history && query.at !== undefined;
   if (isTrue(query, "record") || isState) {
     if (proofVersion === "1")

@@ -7,6 +7,7 @@ import { type ExportQuestion, firstStamp, type KeyQuestion, lastChangeOf, lastTi
 import {
   type CodecNeed,
   encodeTyped,
+  eventsIn,
   findKeyCodecs,
   type KnownMap,
   misleadsAsText,
@@ -55,7 +56,7 @@ export function* prefixSubject(
   query: Query,
   time: { readonly since: number; readonly until: number } | { readonly time: number },
   known = knownMap(asking, map),
-): Search<Pick<ExportQuestion, "map" | "prefix" | "keyCodecs" | "lastChange" | "firstStamp" | "skip">> {
+): Search<Pick<ExportQuestion, "map" | "prefix" | "keyCodecs" | "lastChange" | "firstStamp" | "skip" | "knowledge">> {
   const isState = "time" in time;
   const [from, to] = isState ? [time, time] : [{ time: time.since - 1 }, { time: time.until - 1 }];
   const found = given.length === 0 && known.lastChange > 0 ? [null] : yield* findKeyCodecs(known, from, to);
@@ -65,12 +66,19 @@ export function* prefixSubject(
   const need = { ...needOfPrefix(map, prefix, codecs), ...(isState && { keyCodecs: codecs }) };
   const keyCodecs = named(need, mayName(asking, query, isState || isTrue(query, "record")));
   const skip = isWholeKey && prefix.length > 0 ? skipping(trailIn(asking.past, { map, key: prefix })) : undefined;
-  return { map, prefix, keyCodecs, skip, lastChange: known.lastChange, firstStamp: known.firstStamp };
+  const knowledge = query.proofVersion === "4" ? knowledgeOf(asking, map, prefix) : undefined;
+  return { map, prefix, keyCodecs, skip, knowledge, lastChange: known.lastChange, firstStamp: known.firstStamp };
+}
+
+function knowledgeOf({ parts }: Asking, map: string, prefix: Uint8Array): ExportQuestion["knowledge"] {
+  const state = parts.log.store.read("committed");
+  const [first] = state.entries(map, { prefix, limit: 1 });
+  return { wasEvent: eventsIn(state), hasNoKeys: prefix.length > 0 && first === undefined };
 }
 
 function mayName({ parts }: Asking, query: Query, isRecorded: boolean): boolean {
   const formats = formatsIn(parts.log.store.read("committed"));
-  return query.proofVersion === "3" && (!isRecorded || formats >= FORMATS_WITH_KEY_CODECS);
+  return Number(query.proofVersion) >= 3 && (!isRecorded || formats >= FORMATS_WITH_KEY_CODECS);
 }
 
 function named({ keyCodecs, wouldMislead }: CodecNeed, isAllowed: boolean): Codecs {
