@@ -81,8 +81,12 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       return info(text, { event: "formats", formats });
     }
     case "migration": {
-      const { name, failure } = event;
+      const { name, failure, skippedEvents } = event;
       const fields = { event: "migration", name };
+      if (skippedEvents !== undefined) {
+        const message = `The migration "${name}" is complete. Events never change, so it has skipped ${skippedEvents}.`;
+        return { level: "warn", message, fields: { ...fields, skippedEvents } };
+      }
       if (failure === undefined) return info(`The migration "${name}" is complete.`, fields);
       const message = `The migration "${name}" failed and changed nothing since its last transaction: ${failure}`;
       return { level: "error", message, fields };

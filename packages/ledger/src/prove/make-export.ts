@@ -16,6 +16,8 @@ import { hasPrefix, PageRoom } from "./page-room.js";
 import { firstFrom, hasOlder, type Period, spannedBy } from "./period.js";
 import { type Draft, endOf, seqnosOf } from "./recoveries.js";
 
+/** After so many steps that each skip fewer entries than this, it pays to read ahead. */
+const SHORT_STEP = 8;
 const CURSOR = /^(\d{1,15})-(\d{1,15})-(\d{1,9})$/;
 
 export interface ExportQuestion extends Period {
@@ -115,12 +117,14 @@ function* fill(page: PageMaker, question: ExportQuestion, start: ExportPosition)
   const { map, prefix, until, lastChange, skip, knowledge } = question;
   const isWhole = prefix.length === 0;
   const room = new PageRoom();
-  for (let at = start.at; at <= lastChange; at++) {
+  for (let at = start.at, shortSteps = 0; at <= lastChange; at++) {
     if (room.isFull) return { at, index: 0 };
+    const from = at;
     if (skip !== undefined) at = yield* skip(at);
     if (at > lastChange) break;
-    const entry =
-      (yield skip === undefined ? { type: "entry", at, ahead: true } : { type: "entry", at }) ?? notHeld(at);
+    shortSteps = at - from < SHORT_STEP ? shortSteps + 1 : 0;
+    const isDense = skip === undefined || shortSteps > SHORT_STEP;
+    const entry = (yield isDense ? { type: "entry", at, ahead: true } : { type: "entry", at }) ?? notHeld(at);
     page.handleEntry(entry);
     room.countScanned(entry);
     const stamped = readStamp(entry);

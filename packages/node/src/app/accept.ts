@@ -61,6 +61,8 @@ export interface Circumstances extends Pick<EndpointRequest, "caller" | "now" | 
   readonly ledgerMs?: number;
   /** Set in an embedded ledger. It waits for no other node, so a write may switch to these. */
   readonly newestFormats?: Formats | undefined;
+  /** Whether a recent entry has the write with this id. */
+  readonly isExecuted?: (writeId: string) => boolean;
 }
 
 /**

@@ -3,7 +3,8 @@
  * own, so a reader may still find one that ended a moment ago.
  */
 import { integer, type MapHandle, map, rawBytes, type Store, type Transaction, tuple, utf8Text } from "@sealane/kv";
-import type { WriteSet } from "@sealane/wire";
+import { fromUtf8, type WriteSet } from "@sealane/wire";
+import { isEvent, neverChanges } from "./records/event-rule.js";
 
 /** One transaction removes at most this many entries. More follow at once. */
 const EXPIRED_MAX = 1_000;
@@ -19,6 +20,7 @@ const endOf = map("sealane.ends.by-key", { key: tuple(utf8Text, rawBytes), value
  * call does. The end belongs to this entry: if you delete it, a later one with its key has no end.
  * @param at - In ms since 1970, such as `now + 3_600_000`. Undefined keeps the entry for ever.
  * @throws {KvError} `key-too-large` when the name of the map and the key are too long together.
+ * @throws RequestError `forbidden` for an appended event.
  * @example
  * tx.map(sessions).put(id, session);
  * expireAt(tx, sessions, id, now + 3_600_000);
@@ -32,6 +34,7 @@ export function expireAt<K>(
   const id = codec.encode(key);
   clearEnd(tx, name, id);
   if (at === undefined) return;
+  if (isEvent(tx, name, id)) throw neverChanges(fromUtf8(id));
   followEntries(tx);
   tx.map(ends).put([Math.ceil(at), name, id], NOTHING);
   tx.map(endOf).put([name, id], Math.ceil(at));
@@ -73,7 +76,7 @@ export function removeEnded(store: Store, now: number): WriteSet {
   const tx = store.begin();
   for (const [[at, name, id]] of [...tx.map(ends).entries({ limit: EXPIRED_MAX })]) {
     if (at > now) break;
-    tx.remove(name, id);
+    if (!isEvent(tx, name, id)) tx.remove(name, id); // Release 0.5.0 has given ends to events too.
     tx.map(ends).delete([at, name, id]);
     tx.map(endOf).delete([name, id]);
   }

@@ -12,6 +12,7 @@ import { malformed } from "../base/errors.js";
 import { answerText } from "../base/request.js";
 import { jsonTable, SINGLE } from "../base/tables.js";
 import type { Circumstances, RoutedRequest } from "./accept.js";
+import { withoutFollows } from "./follows.js";
 
 /** The name of the header in which a client sends its key. */
 export const IDEMPOTENCY_KEY = "idempotency-key";
@@ -74,7 +75,7 @@ export function keyedRequest(
   const id = hex(suite.sha256(utf8(JSON.stringify([caller?.id ?? null, key]))));
   return {
     id,
-    digest: hex(suite.sha256(utf8(target), body)),
+    digest: hex(suite.sha256(utf8(withoutFollows(target)), body)),
     now,
     endedMs: isClockRight ? now : Number.NEGATIVE_INFINITY,
   };

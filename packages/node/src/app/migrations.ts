@@ -13,6 +13,7 @@ import { shape } from "@sealane/wire/internal";
 import { jsonTable, SINGLE } from "../base/tables.js";
 import { atOnce } from "./at-once.js";
 import type { Random } from "./random.js";
+import { isEvent } from "./records/event-rule.js";
 
 /** One transaction changes entries until it has this many, or this many bytes of values. */
 export const MIGRATED_ENTRIES_MAX = 1_000;
@@ -48,8 +49,9 @@ export interface EntryMigration<K, V> {
   /** The map as the data is before the migration. Its codecs also read the past before it. */
   readonly map: MapHandle<K, V>;
   /**
-   * Changes the entry. It does not get the keys that it adds to the same map. If it changes an old
-   * key that it has not visited yet, the migration fails wherever that would lose a value.
+   * Changes the entry. It does not get appended events, or the keys that it adds to the same map.
+   * If it changes an old key that it has not visited yet, the migration fails wherever that would
+   * lose a value.
    */
   readonly each: (tx: Transaction, key: K, value: V, context: MigrationContext) => void;
 }
@@ -57,6 +59,7 @@ export interface EntryMigration<K, V> {
 /**
  * Defines a migration. A function runs in one transaction. To change all entries of a map that may
  * be large, give the map and a function for one entry. That takes as many transactions as it needs.
+ * Appended events stay as they are, and the node says how many it has skipped.
  * @param name - Says what the migration does. The ledger records it, so never change it later.
  * @example
  * const before = map("accounts", { key: utf8Text, value: json(OldAccount.parse) });
@@ -100,7 +103,7 @@ function changeEntries<K, V>(
     if (found.length === MIGRATED_ENTRIES_MAX || bytes >= MIGRATED_BYTES_MAX) break;
   }
   const visits = found
-    .filter(([id]) => !tx.has(ADDED, id))
+    .filter(([id]) => !tx.has(ADDED, id) && !isEvent(tx, name, id))
     .map(([id, old]) => ({ id, old, wasStored: tx.versionOf(name, id) !== undefined }));
   for (const { id, old, wasStored } of visits) {
     // A key that this transaction has changed has no version.

@@ -27,8 +27,8 @@ const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   "PUT /records/:key": ["if"],
   "DELETE /records/:key": ["if"],
   "POST /records": ["if", "atomic"],
-  "POST /events": ["prefix"],
-  "GET /events": ["prefix", "caller", "since", "until", "after", "limit", "order"],
+  "POST /events": ["prefix", "follows"],
+  "GET /events": ["prefix", "caller", "tag", "since", "until", "after", "limit", "order"],
 };
 
 const app = defineApp({

@@ -109,7 +109,7 @@ export type Happening =
   /** A client has its answer. `status` is the HTTP status. */
   | { readonly type: "answered"; readonly id: number; readonly status: number }
   /** As primary, this node has completed a migration of the application, or it has failed. */
-  | { readonly type: "migration"; readonly name: string; readonly failure?: string }
+  | { readonly type: "migration"; readonly name: string; readonly failure?: string; readonly skippedEvents?: number }
   /**
    * A function of the application failed, and changed nothing. `what` is an endpoint, such as
    * `POST /transfers`, or `scheduled "interest"`. `why` is for the developer, and may contain

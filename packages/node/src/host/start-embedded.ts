@@ -108,7 +108,7 @@ export async function startEmbeddedNode(options: EmbeddedOptions): Promise<Embed
       : [];
     const keys = held?.keys ?? keysWith(curve, pair);
     // The owner of the folder may know why a handler has failed.
-    const own = { ...rest, ...ALONE, app: forOwner(app, naming), observeTraffic: false, development: true };
+    const own = { ...rest, ...ALONE, app: forOwner(app, naming), observer, observeTraffic: false, development: true };
     const settings = { ...settingsOf({ ...own, service: { type: "new" } }), appClaim, isEmbedded: true, clock };
     const setup = { settings, dataDir, keys, problems: new Problems(observer), desk: new ShareDesk() };
     const addresses = { node: NODE, api: API, nodeAddress: formatAddress(NODE), apiAddress: formatAddress(API) };

@@ -13,14 +13,22 @@ const Key = text(2 * KEY_CHARS_MAX, isRecordKey, "expected the key of a record")
 const Time = text(TIME_CHARS_MAX);
 
 /** `POST /events`. */
-const AppendAnswer = knownFields({ key: Key, txId: TxIdText, status: oneOf("committed", "pending") });
+const AppendAnswer = knownFields({
+  key: Key,
+  txId: TxIdText,
+  status: oneOf("committed", "pending"),
+  /** The log had the id already, and this is the first event with it. */
+  unchanged: optional(oneOf(true)),
+});
 
 /** `GET /events`. */
 const EventsPage = knownFields({
   events: list(
     knownFields({
       key: Key,
-      value: json,
+      value: optional(json),
+      /** Such an event has no value here. The history of its record has the one that was appended. */
+      isChanged: optional(oneOf(true)),
       caller: optional(text(CALLER_CHARS_MAX)),
       isProgramsWord: optional(oneOf(true)),
       time: Time,
@@ -30,6 +38,8 @@ const EventsPage = knownFields({
   ),
   /** The `after` of the next page. Null after the last one. */
   next: nullable(Key),
+  /** No event has ever had this prefix. */
+  isUnknownLog: optional(oneOf(true)),
   /** Each lies after the first `index` events of this page. */
   restores: optional(list(knownFields({ txId: TxIdText, from: Time, to: Time, index: integer(0) }), EVENTS_PAGE_MAX)),
 });

@@ -2,7 +2,7 @@
 import type { Transaction } from "@sealane/kv";
 import { parseTxId, type TxId } from "@sealane/wire";
 import { conflict, malformed, type RequestError } from "../../base/errors.js";
-import { assertChangeable } from "./event-log.js";
+import { assertChangeable } from "./event-rule.js";
 import { assertTakesKey, encodedValue, records } from "./stored.js";
 
 /** @returns the transaction that wrote the value, if the record has this value already. */

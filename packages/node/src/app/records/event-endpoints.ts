@@ -4,7 +4,8 @@
  */
 import type { Reader, Transaction } from "@sealane/kv";
 import { lastTime } from "@sealane/ledger/append";
-import { fieldsOf, formatTxId } from "@sealane/wire";
+import { formatTxId } from "@sealane/wire";
+import { isName, KEY_CHARS_MAX, nameRule } from "@sealane/wire/api";
 import { callerParts, EVENTS_PAGE_MAX, isCaller, shape } from "@sealane/wire/internal";
 import { malformed } from "../../base/errors.js";
 import { isDescending, numberIn } from "../../base/query.js";
@@ -13,16 +14,38 @@ import { type Formats, formatsIn, restores, SINGLE, serviceFormats, takesAnyData
 import { acceptWith, type Circumstances, type RoutedRequest } from "../accept.js";
 import { everyone, recordedId } from "../callers.js";
 import { describe, type ReadEndpoint, type WriteEndpoint } from "../endpoint.js";
-import { appendEvent, type EventQuestion, findEvents, logPrefix, restoresIn, rowOf } from "./event-log.js";
-import { bodyWith, PAGE_BYTES_MAX, records } from "./stored.js";
+import { requirePrevious } from "../follows.js";
+import { detailed } from "../reply.js";
+import { appendEvent, type EventQuestion, eventWithId, findEvents, hasEvents, logPrefix, rowOf } from "./event-log.js";
+import { restoresIn } from "./event-tables.js";
+import { PAGE_BYTES_MAX, records } from "./stored.js";
 
 /** The first formats in which every primary protects appended records. */
 const FORMATS_WITH_EVENTS = 4;
 /** The first formats in which every primary knows the keys that follow a restore. */
 const FORMATS_WITH_MARKS = 5;
 const PAGE_EVENTS_DEFAULT = 100;
+const TAGS_MAX = 16;
 
-const APPEND = { allow: everyone, body: bodyWith("value", shape.json, {}), numbers: "exact" } as const;
+const Name = shape.text(
+  2 * KEY_CHARS_MAX,
+  (text) => isName(text, KEY_CHARS_MAX),
+  `expected ${nameRule(KEY_CHARS_MAX)}`,
+);
+const Body = shape.object({
+  value: shape.json,
+  tags: shape.optional(shape.list(Name, TAGS_MAX)),
+  id: shape.optional(Name),
+});
+const NAME = { type: "string", minLength: 1, maxLength: KEY_CHARS_MAX };
+const BODY = shape.asSchema(Body, {
+  type: "object",
+  properties: { value: {}, tags: { type: "array", items: NAME, maxItems: TAGS_MAX }, id: NAME },
+  required: ["value"],
+  additionalProperties: false,
+});
+
+const APPEND = { allow: everyone, body: BODY, numbers: "exact" } as const;
 const LIST = { allow: everyone };
 const acceptAppend = acceptWith(APPEND, APPEND.body);
 const acceptList = acceptWith(LIST, undefined);
@@ -30,24 +53,28 @@ const acceptList = acceptWith(LIST, undefined);
 export const appendEndpoint: WriteEndpoint = { type: "write", description: describe(APPEND), run: append };
 export const eventsEndpoint: ReadEndpoint = { type: "read", description: describe(LIST), run: list };
 
-function append(tx: Transaction, request: RoutedRequest, circumstances: Circumstances): object {
-  const { value } = fieldsOf(acceptAppend(tx, request, circumstances).body);
+function append(tx: Transaction, request: RoutedRequest, circumstances: Circumstances): unknown {
+  const { value, tags = [], id } = acceptAppend(tx, request, circumstances).body as shape.TypeOf<typeof Body>;
   const { caller, now, ledgerMs = now, suite, newestFormats } = circumstances;
   const prefix = logPrefix(request.query.prefix);
+  requirePrevious(request, circumstances);
+  const first = id === undefined ? undefined : eventWithId(tx, suite, prefix, id);
+  if (first !== undefined) return detailed({ key: first.key, unchanged: true }, { txId: first.txId });
   requireFormats(tx, newestFormats);
   // `addStamp` gives the entry this time too, so a list and a report of one period agree.
   const timeMs = Math.max(Math.floor(ledgerMs), lastTime(tx) ?? 0);
-  return { key: appendEvent(tx, suite, { prefix, value, caller: recordedId(caller), timeMs }) };
+  return { key: appendEvent(tx, suite, { prefix, value, tags, id, caller: recordedId(caller), timeMs }) };
 }
 
 function list(state: Reader, request: RoutedRequest, circumstances: Circumstances): object {
   acceptList(state, request, circumstances);
   const { query } = request;
-  const { caller: asked, after } = query;
-  if (asked === "") throw malformed('The parameter "caller" is empty. Give a name, or leave it out.');
+  const { caller: asked, tag, after } = query;
+  for (const name of ["caller", "tag"])
+    if (query[name] === "") throw malformed(`The parameter "${name}" is empty. Give a name, or leave it out.`);
   const most = numberIn(query, "limit", EVENTS_PAGE_MAX) ?? PAGE_EVENTS_DEFAULT;
   const order = { after, reverse: isDescending(query.order) };
-  const question = { prefix: logPrefix(query.prefix), caller: asked, ...order, ...openPeriodIn(query) };
+  const question = { prefix: logPrefix(query.prefix), caller: asked, tag, ...order, ...openPeriodIn(query) };
   const [events, passed]: [object[], object[]] = [[], []];
   const ahead = restoresAhead(state, question);
   /** Notes the restores that the list passes on its way to this entry. */
@@ -64,14 +91,16 @@ function list(state: Reader, request: RoutedRequest, circumstances: Circumstance
   let [count, bytes, last] = [0, 0, ""];
   for (const { key, value, caller, timeMs, txId } of findEvents(state, circumstances.suite, question)) {
     if (count === most || bytes > PAGE_BYTES_MAX) return page(last);
-    [count, bytes, last] = [count + 1, bytes + value.length + key.length + (caller?.length ?? 0), key];
+    [count, bytes, last] = [count + 1, bytes + (value?.length ?? 0) + key.length + (caller?.length ?? 0), key];
     passTo(txId.seqno);
     if (asked !== undefined && !isCaller(caller, asked)) continue;
     const who = caller === undefined ? undefined : callerParts(caller);
-    events.push({ key, value: records.value.decode(value), time: iso(timeMs), txId: formatTxId(txId), ...who });
+    const what = value === undefined ? { isChanged: true } : { value: records.value.decode(value) };
+    events.push({ key, ...what, time: iso(timeMs), txId: formatTxId(txId), ...who });
   }
   passTo(order.reverse ? 0 : Number.POSITIVE_INFINITY);
-  return page(null);
+  const isUnknown = count === 0 && question.prefix !== "" && !hasEvents(state, circumstances.suite, question.prefix);
+  return { ...page(null), ...(isUnknown && { isUnknownLog: true }) };
 }
 
 /** The restores that may have lost events of the period, in the order of the list. */

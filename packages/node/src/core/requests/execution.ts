@@ -49,6 +49,7 @@ export class Execution {
   readonly #parts: ExecutionParts;
   readonly #random: Random;
   readonly #newestFormats: Circumstances["newestFormats"];
+  readonly #isExecuted = (writeId: string): boolean => this.#parts.log.state.writeIds.isExecuted(writeId);
 
   constructor(parts: ExecutionParts) {
     this.#parts = parts;
@@ -125,7 +126,8 @@ export class Execution {
     const caller = route.right.sender === "user" ? this.identify(state, request, isOpen, nowMs) : undefined;
     const { config, machine } = this.#parts;
     const ledgerMs = machine.agreedTime(nowMs);
-    return { caller, now, random: this.#random, suite: config.suite, ledgerMs, newestFormats: this.#newestFormats };
+    const [random, newestFormats, isExecuted] = [this.#random, this.#newestFormats, this.#isExecuted];
+    return { caller, now, random, suite: config.suite, ledgerMs, newestFormats, isExecuted };
   }
 
   /**

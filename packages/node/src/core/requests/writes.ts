@@ -181,7 +181,7 @@ export class Writes {
 
   #append(tx: Transaction, callerId: string | undefined, nowMs: number, claimsDigest?: Uint8Array): TxId {
     if (callerId !== undefined) tx.map(callerOfEntry).put(SINGLE, callerId);
-    return this.#log.append(applicationWrites(tx), nowMs, claimsDigest);
+    return this.#log.append(applicationWrites(tx, this.#log.store.read("latest")), nowMs, claimsDigest);
   }
 
   #statusOf({ seqno }: TxId): "committed" | "pending" {

@@ -108,6 +108,11 @@ export class WriteIds {
     return this.knowsAllAfter(after) && after <= this.#lastSeqno ? undefined : "unknown";
   }
 
+  /** Whether a write with this id was executed lately, for any caller. */
+  isExecuted(id: string): boolean {
+    return typeof this.#recent.find(this.#fingerprint(utf8(id)), () => true) === "number";
+  }
+
   /**
    * Whether a first attempt must come again with another seqno. Either this node has forgotten ids
    * after its seqno, or that seqno lies beyond the ledger, as it can after a restore. Then the

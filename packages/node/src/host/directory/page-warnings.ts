@@ -1,4 +1,4 @@
-/** An embedded ledger has no log. So a program without an observer hears of its files here. */
+/** An embedded ledger has no log. So a program without an observer hears of surprises here. */
 import { safeText } from "@sealane/wire";
 import type { NodeEvent } from "../../base/events.js";
 import { REPAIR, REPLACE_SNAPSHOT } from "./damage-list.js";
@@ -16,6 +16,9 @@ export function pageWarnings(folder: string): (event: NodeEvent) => void {
       warn(`has repaired ${event.what} from ${event.from}. Check the disk`);
     } else if (event.type === "snapshot-skipped") {
       warn(`opens without the snapshot ${event.name}: ${event.why}`);
+    } else if (event.type === "migration" && event.skippedEvents !== undefined) {
+      const what = `has skipped its events in the migration "${event.name}", because they never change`;
+      warn(`${what}. Your code must still read the old form of ${event.skippedEvents} of them`);
     } else if (event.type === "problem" && event.why !== undefined) {
       if ([READ_END, REPAIR, REPLACE_SNAPSHOT, PAGES_FILE].some((words) => event.what.includes(words)))
         warn(`cannot ${event.what}: ${event.why}`);

@@ -22,7 +22,7 @@ const keep = "keep";
 const RULES: Rules = {
   "application-failed": { what: keep, why: "outline" },
   "no-application": {},
-  migration: { name: keep, failure: "outline" },
+  migration: { name: keep, failure: "outline", skippedEvents: keep },
   problem: { what: keep, why: "outline" },
   issuer: { issuer: keep, state: keep, problem: "outline" },
   "snapshot-failed": { seqno: keep, problem: keep, message: "outline" },

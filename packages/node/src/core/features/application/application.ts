@@ -14,7 +14,7 @@ export function application(parts: NodeParts, issuers: Issuers): Feature {
     endpoints: app.routes.filter((route) => route.type !== "history"),
     duties: [issuers, schedule(parts)],
     routes: {
-      "POST /tx": { type: "write", run: gatheredWrites(parts) },
+      "POST /tx": { type: "write", parameters: ["follows"], run: gatheredWrites(parts) },
       "GET /openapi.json": {
         type: "local",
         run() {

@@ -6,6 +6,7 @@ import type { Transaction } from "@sealane/kv";
 import { equalBytes, errorCode, formatTxId, fromUtf8 } from "@sealane/wire";
 import { decodeGathered, type GatheredAnswer, type GatheredCall, type GatheredOutcome } from "@sealane/wire/api";
 import { type Circumstances, FENCE_BODY, FENCE_IS_ALLOWED, type RoutedRequest } from "../../../app/accept.js";
+import { requirePrevious } from "../../../app/follows.js";
 import { withDetails, writeAnswer } from "../../../app/reply.js";
 import { conflict, malformed, RequestError, toRequestError } from "../../../base/errors.js";
 import { answerText, refusal } from "../../../base/request.js";
@@ -18,6 +19,7 @@ import { refuseIgnored } from "../../requests/routes.js";
 const ANSWERS_CHARS_MAX = 256 * 1024;
 const ALONE = -1;
 const NONE = "None of these calls has succeeded. Send each one alone.";
+const NOT_ALL = "These calls cannot share an entry, so none has run. Send each one alone.";
 
 /** Undefined means that the call has changed nothing, and needs an entry of its own. */
 type Result = GatheredOutcome | undefined;
@@ -102,7 +104,12 @@ export function gatheredWrites({ config, execution, router }: NodeParts) {
         return status === 503 || body.length > room ? ALONE : placeOf([status, fromUtf8(body), false]);
       }
     });
-    if (hasSucceeded) return { outcomes, calls };
+    if (hasSucceeded) {
+      requirePrevious(request, circumstances);
+      // A call that is sent again would come after the later ones.
+      if (request.query.follows !== undefined && calls.includes(ALONE)) throw conflict(NOT_ALL);
+      return { outcomes, calls };
+    }
     // Only a caller with a right gets these two codes. A repeated write records them for good.
     const hasRight = refusals.some(({ code }) => code === "conflict" || code === "not-found");
     throw hasRight ? conflict(NONE) : malformed(NONE);

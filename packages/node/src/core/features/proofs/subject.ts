@@ -20,6 +20,8 @@ import { presentCodecs } from "../../../app/codec-records.js";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { migrationRuns } from "../../../app/migration-runs.js";
 import { lastMigratedAt, migrationProgress } from "../../../app/migrations.js";
+import { entriesOfLog, logIn } from "../../../app/records/event-entries.js";
+import { records } from "../../../app/records/stored.js";
 import { malformed } from "../../../base/errors.js";
 import { formatsIn } from "../../../base/tables.js";
 import { around, type Moment, skipping } from "../../past/key-history.js";
@@ -65,9 +67,24 @@ export function* prefixSubject(
   // Only the version with codecs tells a reader that a state names every earlier recovery.
   const need = { ...needOfPrefix(map, prefix, codecs), ...(isState && { keyCodecs: codecs }) };
   const keyCodecs = named(need, mayName(asking, query, isState || isTrue(query, "record")));
-  const skip = isWholeKey && prefix.length > 0 ? skipping(trailIn(asking.past, { map, key: prefix })) : undefined;
+  const isKey = isWholeKey && prefix.length > 0;
+  const skip = isKey ? skipping(trailIn(asking.past, { map, key: prefix })) : skippingOtherLogs(asking, map, prefix);
   const knowledge = query.proofVersion === "4" ? knowledgeOf(asking, map, prefix) : undefined;
   return { map, prefix, keyCodecs, skip, knowledge, lastChange: known.lastChange, firstStamp: known.firstStamp };
+}
+
+function skippingOtherLogs(
+  { parts: { log, config } }: Asking,
+  map: string,
+  prefix: Uint8Array,
+): ExportQuestion["skip"] {
+  const text = map === records.name ? logIn(prefix) : undefined;
+  if (text === undefined) return undefined;
+  const nextFrom = entriesOfLog(() => log.store.read("committed"), config.suite, text);
+  // biome-ignore lint/correctness/useYield: the index answers without an entry
+  return function* (at) {
+    return nextFrom(at);
+  };
 }
 
 function knowledgeOf({ parts }: Asking, map: string, prefix: Uint8Array): ExportQuestion["knowledge"] {

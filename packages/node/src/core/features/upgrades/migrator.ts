@@ -12,6 +12,9 @@ import { recordRun } from "../../../app/migration-runs.js";
 import { migrateOn, migrationProgress } from "../../../app/migrations.js";
 import { applicationWrites } from "../../../app/own-writes.js";
 import { Random } from "../../../app/random.js";
+import { withoutEvents } from "../../../app/records/event-rule.js";
+import { EVENTS } from "../../../app/records/event-tables.js";
+import { records } from "../../../app/records/stored.js";
 import { failureText } from "../../../base/errors.js";
 import { formatsIn } from "../../../base/tables.js";
 import { withThrown } from "../../../base/thrown.js";
@@ -53,8 +56,14 @@ export function migratorOf({ config: { app, suite, development }, outputs, execu
       migrateOn(tx, next, { now, random });
       const time = Math.max(Math.floor(now), lastTime(latest) ?? 0);
       recordRun(tx, latest, { name: next.name, first: store.lastSeqno + 1, time });
-      const writeSet = applicationWrites(tx);
-      if (migrationProgress(tx).current === undefined) outputs.observe?.({ type: "migration", name: next.name });
+      let skipped = 0;
+      const writeSet = applicationWrites(tx, latest, (all) => {
+        const rest = withoutEvents(all, latest);
+        skipped = next.before?.name === records.name ? latest.size(EVENTS) : rest.skipped;
+        return rest.writeSet;
+      });
+      if (migrationProgress(tx).current === undefined)
+        outputs.observe?.({ type: "migration", name: next.name, ...(skipped > 0 && { skippedEvents: skipped }) });
       return writeSet;
     } catch (error) {
       isBusy = false;
