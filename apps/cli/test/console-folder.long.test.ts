@@ -137,7 +137,7 @@ test("a folder opens on its newest events, which stay whole on a phone and on a 
   await expect.poll(() => texts(".who")).toEqual(Array(6).fill("ada unverified"));
   await page.getByLabel("Log").fill("acme");
   await page.getByLabel("Before").fill("2025-12-01T00:00");
-  await Promise.all([page.waitForEvent("download"), click("Get a report of all callers")]);
+  await Promise.all([page.waitForEvent("download"), click("Get a report of all events")]);
   await see("The period is complete: 13 changes");
   await look("report");
   await click("Search");
@@ -145,7 +145,7 @@ test("a folder opens on its newest events, which stay whole on a phone and on a 
   expect(page.url()).toMatch(/#\/events\?caller=ada&prefix=acme%2F&until=2025-12-01/);
   await page.reload();
   await expect.poll(keys).toEqual(["acme/0000000011", "acme/0000000006", "acme/0000000001"]);
-  await see("The caller filters only this list");
+  await see("A tag or a caller filters only this list");
   await page.evaluate(`${await readFile(createRequire(import.meta.url).resolve("axe-core/axe.min.js"))}; undefined`);
   await look("ada", { withAxe: true });
 

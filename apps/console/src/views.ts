@@ -25,7 +25,7 @@ export interface Answers {
   readonly history: Page<Change>;
   /** Takes `map`, and optionally `prefix`, `caller`, `since`, `until` and `next`. */
   readonly changes: Page<Transaction>;
-  /** Optionally takes `prefix`, `caller`, `since`, `until` and `next`. The newest comes first. */
+  /** Optionally takes `prefix`, `tag`, `caller`, `since`, `until` and `next`. Newest first. */
   readonly events: Page<Event | Restore>;
   /** Takes `map`, `key` and `at`. */
   readonly proof: Evidence;
@@ -152,6 +152,8 @@ export interface Caller extends Shown {
 
 export interface Event extends Stamp, Summary {
   readonly key: Key;
+  /** Its record was changed or removed later. The value is the one that was appended. */
+  readonly isChanged?: true;
 }
 
 /** Events between its two times may be lost. */

@@ -40,7 +40,7 @@ import type { Platform } from "./carriers/platform.js";
 import { Sessions } from "./carriers/sessions.js";
 import { type Clock, systemClock, systemRandom } from "./clock.js";
 import { ClientError, malformed } from "./errors.js";
-import { appendPath, eventsOf, explainNoEvents, keyAppendedIn } from "./events.js";
+import { appendParts, eventsOf, explainNoEvents, keyAppendedIn } from "./events.js";
 import type { ProofRequest, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
 import { Exchange } from "./exchange.js";
 import {
@@ -64,6 +64,7 @@ import type {
   RemoveOptions,
 } from "./interface.js";
 import { warnOfConnect, warnOfUnknown } from "./known-options.js";
+import { type Log, logOf } from "./log.js";
 import { originsOf } from "./origins.js";
 import { keysIn, requireWithin, warnOfEmptyPrefix } from "./prefix.js";
 import type { AppendedEvent, AppendOptions, BatchRecord, EventsOptions, RecordsClient } from "./records-client.js";
@@ -202,27 +203,35 @@ export class ServiceClient implements RecordsClient {
     });
   }
 
-  async append(value: unknown, options: AppendOptions = {}): Promise<{ key: string; txId: string }> {
-    const path = appendPath(options);
+  async append(value: unknown, options: AppendOptions = {}): ReturnType<RecordsClient["append"]> {
+    const { path, members } = appendParts(options);
     const deadline = this.#deadline(options);
     const headers = headersOf(options.headers);
     const rebuild = async (txId: string, status: WriteStatus) => {
       return { txId, status, key: await keyAppendedIn(this, txId, this.#restOf(deadline)) };
     };
     const writeOf = (text: string): Write<ReturnType<typeof parseAppendAnswer>> => ({
-      question: { ...write("POST", path, `{"value":${text}}`, json(parseAppendAnswer)), headers },
-      records: [],
+      question: { ...write("POST", path, `{"value":${text}${members}}`, json(parseAppendAnswer)), headers },
+      records: "append",
       mayGather: mayGather(options),
       // Without its headers the client may have no right to read, so the service keeps that answer.
       rebuild: options.headers === undefined ? rebuild : undefined,
     });
     const written = this.#writes.run(when(this.#textOf(value, "event"), writeOf), deadline);
-    const { key, txId } = await written.catch(explainNoEvents);
-    return { key, txId };
+    const { key, txId, unchanged } = await written.catch(explainNoEvents);
+    return unchanged ? { key, txId, unchanged } : { key, txId };
   }
 
   events(options: EventsOptions = {}): AsyncGenerator<AppendedEvent, void, undefined> {
-    return eventsOf(options, (path) => this.#get(path, this.#values(parseEventsPage), options));
+    return this.#events(options, false);
+  }
+
+  log(name: string): Log {
+    const events = (options: EventsOptions = {}) => this.#events(options, true);
+    return logOf(
+      { events, append: this.append.bind(this), report: this.report.bind(this), proof: this.proof.bind(this) },
+      name,
+    );
   }
 
   /** Only Node.js makes reports, so that no bundle of a page has their large viewer. */
@@ -344,6 +353,10 @@ export class ServiceClient implements RecordsClient {
     warnOfUnknown("ballot", options);
     const question = write("POST", "/governance/ballots", jsonText(ballot), json(parseBallotAnswer));
     return this.#writes.run({ question, records: [], mayGather: false }, this.#deadline(options));
+  }
+
+  #events(options: EventsOptions, isLogKnown: boolean): AsyncGenerator<AppendedEvent, void, undefined> {
+    return eventsOf(this, options, isLogKnown, (path) => this.#get(path, this.#values(parseEventsPage), options));
   }
 
   async #get<T>(path: string, read: (reply: Reply) => T, options: CallOptions): Promise<T> {

@@ -90,3 +90,8 @@ export function malformed(message: string, cause?: unknown): ClientError {
 export function namesTransaction(error: unknown): error is ClientError & { readonly txId: string } {
   return error instanceof ClientError && error.code === "undecided" && error.txId !== undefined;
 }
+
+/** Whether a write has not been executed, never will be, and has not run out of time. */
+export function wasRefused(error: unknown): boolean {
+  return error instanceof ClientError && !error.retryable && error.code !== "undecided" && error.code !== "aborted";
+}

@@ -1,5 +1,5 @@
 /** The questions behind `append` and `events`. */
-import { parseTxId } from "@sealane/wire";
+import { fieldsOf, parseTxId } from "@sealane/wire";
 import { EVENTS_PAGE_MAX, isDate, type parseEventsPage } from "@sealane/wire/internal";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
@@ -13,16 +13,32 @@ import { throwIfAborted } from "./waits.js";
 /** A loop without a limit often ends early, so its first page is small. */
 const FIRST_PAGE_EVENTS = 100;
 
-const OF_APPEND: Known<AppendOptions> = { prefix: ANY, headers: ANY, ...OF_A_CALL };
+const OF_APPEND: Known<AppendOptions> = { prefix: ANY, tags: ANY, id: ANY, headers: ANY, ...OF_A_CALL };
 const OF_EVENTS: Known<EventsOptions> = {
-  ...{ caller: ANY, prefix: ANY, from: ANY, to: ANY, newestFirst: FLAG, limit: ANY, after: ANY },
+  ...{ caller: ANY, tag: ANY, prefix: ANY, from: ANY, to: ANY, newestFirst: FLAG, limit: ANY, after: ANY },
   ...{ onRestore: ANY, signal: ANY, timeoutMs: ANY },
 };
 
-/** @throws {ClientError} `malformed`. */
-export function appendPath(options: AppendOptions): string {
+/**
+ * @returns the path, and the members of the body that follow the value.
+ * @throws {ClientError} `malformed`.
+ */
+export function appendParts(options: AppendOptions): { readonly path: string; readonly members: string } {
   refuseUnknown("append", options, OF_APPEND);
-  return withQuery("/events", textsIn({ prefix: options.prefix }));
+  const { prefix, id, tags = [] } = options;
+  textsIn({ prefix, id });
+  if (!Array.isArray(tags) || [...tags].some((tag) => typeof tag !== "string"))
+    throw malformed('"tags" must be a list of texts');
+  if ("prefix" in options && !prefix)
+    warnOnce(
+      'append has got an empty "prefix", which stands for the log without a name. If you mean that, leave it out',
+    );
+  if ("id" in options && id === undefined)
+    warnOnce(
+      'append has got an undefined "id", so a repeated call makes a second event. If you mean that, leave it out',
+    );
+  const members = JSON.stringify({ tags: tags.length === 0 ? undefined : tags, id }).slice(1, -1);
+  return { path: withQuery("/events", { prefix }), members: members && `,${members}` };
 }
 
 /** Finds the key of an append whose answer was lost. The append was alone in its entry. */
@@ -38,25 +54,31 @@ export async function keyAppendedIn(
   throw new ClientError("bad-answer", `a node shows no record in transaction ${txId}`, { retryable: false });
 }
 
+/** @param isLogKnown - Whether the prefix cannot be a mistake, even if no event has it. */
 export async function* eventsOf(
+  client: Pick<Client, "history">,
   options: EventsOptions,
+  isLogKnown: boolean,
   pageAt: (path: string) => Promise<ReturnType<typeof parseEventsPage>>,
 ): AsyncGenerator<AppendedEvent, void, undefined> {
   refuseUnknown("events", options, OF_EVENTS);
-  const { caller, prefix, from, to, newestFirst, limit = Number.POSITIVE_INFINITY, signal } = options;
+  const { caller, tag, prefix, from, to, newestFirst, limit = Number.POSITIVE_INFINITY, signal } = options;
   if (!(limit >= 0 && Math.floor(limit) === limit)) throw malformed('"limit" must be a whole number, at least 0');
   const { onRestore = warnOfRestore } = options;
   if (typeof onRestore !== "function") throw malformed('"onRestore" must be a function');
   requirePeriod(from, to);
   const asked = {
-    ...textsIn({ caller, prefix, after: options.after }),
+    ...textsIn({ caller, tag, prefix, after: options.after }),
     ...{ since: from?.toISOString(), until: to?.toISOString(), order: newestFirst ? "descending" : undefined },
   };
   warnOfEmptyPrefix("events", options);
   let most = Number.isFinite(limit) ? EVENTS_PAGE_MAX : FIRST_PAGE_EVENTS;
   for (let left = limit, { after } = options; left > 0; most = EVENTS_PAGE_MAX) {
     const path = withQuery("/events", { ...asked, after, limit: `${Math.min(left, most)}` });
-    const { events, next, restores = [] } = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
+    const page = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
+    const { events, next, restores = [] } = page;
+    if (page.isUnknownLog && !isLogKnown)
+      warnOnce(`no event has ever had the prefix ${JSON.stringify(prefix)}. \`log\` makes the prefix from a name`);
     const keys = events.map(({ key }) => key);
     requireWithin(prefix, keys);
     const passTo = (at: number): void => {
@@ -65,12 +87,30 @@ export async function* eventsOf(
     for (const [index, event] of events.entries()) {
       throwIfAborted(signal);
       passTo(index);
-      yield event;
+      yield { ...event, value: event.isChanged ? await appendedValue(client, event, options) : event.value };
     }
     passTo(events.length);
     if (next === null) return;
     [left, after] = [left - events.length, next];
   }
+}
+
+async function appendedValue(
+  client: Pick<Client, "history">,
+  { key, txId }: Pick<AppendedEvent, "key" | "txId">,
+  { signal, timeoutMs }: EventsOptions,
+): Promise<unknown> {
+  warnOnce('code of an earlier release has changed or removed events. `events` marks each with "isChanged"');
+  const { seqno } = parseTxId(txId);
+  try {
+    for await (const change of client.history(key, { from: seqno, to: seqno, signal, timeoutMs }))
+      return fieldsOf(change).value;
+  } catch (error) {
+    // The later events must stay in reach, also without the right or the entry for this one.
+    if (!(error instanceof ClientError) || (error.retryable && error.code !== "not-held") || signal?.aborted)
+      throw error;
+  }
+  return undefined;
 }
 
 function warnOfRestore({ from, to }: { readonly from: string; readonly to: string }): void {

@@ -13,12 +13,13 @@ import {
   parseJson,
 } from "@sealane/wire/api";
 import type { Headers, Reply } from "@sealane/wire/session";
+import type { LinedWrite } from "./append-line.js";
 import type { Clock } from "./clock.js";
-import { ClientError } from "./errors.js";
+import { ClientError, wasRefused } from "./errors.js";
 import { type Question, readAnswer } from "./exchange.js";
 import { readError } from "./refusals.js";
 import type { Deadline } from "./waits.js";
-import { isAsynchronous, type Rebuild, type Writer } from "./writer.js";
+import { isAsynchronous, type Rebuild } from "./writer.js";
 
 /** The node runs one request while it stores the other. */
 const UNDER_WAY_MAX = 2;
@@ -36,13 +37,8 @@ const SLOW_MS = 250;
 const OLD_NODE_MS = 60_000;
 const NO_HEADERS: Headers = {};
 
-interface Call {
-  readonly question: Question<unknown>;
-  readonly deadline: Deadline;
-  readonly rebuild: Rebuild<unknown> | undefined;
+interface Call extends LinedWrite {
   readonly wasLeftOut?: true;
-  resolve(answer: unknown): void;
-  reject(error: unknown): void;
 }
 
 /** The calls with the same headers. An entry has one caller. */
@@ -56,7 +52,9 @@ interface Lane {
 }
 
 export interface GathererConfig {
-  readonly writer: Writer;
+  send(write: LinedWrite): void;
+  /** Whether no call may overtake one with other headers. */
+  readonly keepsOrder: boolean;
   readonly clock: Clock;
   afterTurn(callback: () => void): void;
 }
@@ -64,6 +62,7 @@ export interface GathererConfig {
 export class Gatherer {
   readonly #config: GathererConfig;
   readonly #lanes = new Map<string, Lane>();
+  #lastLane: Lane | undefined;
   #groupCalls = GROUP_CALLS_MIN;
   #aloneUntilMs = 0;
 
@@ -84,12 +83,15 @@ export class Gatherer {
    */
   write<T>(question: Question<T>, deadline: Deadline, rebuild?: Rebuild<T>): Promise<T> {
     const lane = this.#laneOf(deadline.headers);
+    if (this.#config.keepsOrder && lane !== this.#lastLane) this.flush();
+    this.#lastLane = lane;
     return new Promise((resolve, reject) => this.#add(lane, { question, deadline, rebuild, resolve, reject }));
   }
 
   /** Sends the calls that wait, so that a call which goes alone does not overtake them. */
   flush(): void {
-    for (const lane of this.#lanes.values()) this.#send(lane);
+    if (!this.#config.keepsOrder) for (const lane of this.#lanes.values()) this.#send(lane);
+    else if (this.#lastLane !== undefined) this.#send(this.#lastLane);
   }
 
   #add(lane: Lane, call: Call): void {
@@ -133,29 +135,40 @@ export class Gatherer {
   }
 
   /** It never rejects. */
-  #sendAlone({ question, deadline, rebuild, resolve, reject }: Call, headers: Headers): Promise<void> {
-    return this.#config.writer
-      .write(question, { ...deadline, headers, hasAllHeaders: true }, rebuild)
-      .then(resolve, reject);
+  #sendAlone({ deadline, ...call }: Call, headers: Headers): Promise<void> {
+    return this.#sent({ ...call, deadline: { ...deadline, headers, hasAllHeaders: true } });
+  }
+
+  #sent({ question, deadline, rebuild, resolve, reject }: LinedWrite): Promise<void> {
+    return new Promise((end) => {
+      const ending = (settle: (outcome: unknown) => void) => (outcome: unknown) => end(settle(outcome));
+      this.#config.send({ question, deadline, rebuild, resolve: ending(resolve), reject: ending(reject) });
+    });
   }
 
   /** It never rejects. */
-  async #sendGroup(calls: readonly Call[], lane: Lane): Promise<void> {
+  #sendGroup(calls: readonly Call[], lane: Lane): Promise<void> {
     const { headers } = lane;
-    const deadline = { atMs: Math.min(...calls.map((call) => call.deadline.atMs)), signal: undefined };
-    const { writer, clock } = this.#config;
     const body = encodeGathered(calls.map(({ question }) => question));
     const read = (reply: Reply) => parseGatheredAnswer(parseJson(reply.body), calls.length);
-    const beganMs = clock.nowMs();
-    let answer: ReturnType<typeof read>;
-    try {
-      const question = { method: "POST", path: GATHERED_PATH, headers: NO_HEADERS, body, read };
-      answer = await writer.write(question, { ...deadline, headers, hasAllHeaders: true });
-    } catch (error) {
-      this.#handleFailure(calls, headers, error);
-      return;
-    }
-    const tookMs = clock.nowMs() - beganMs;
+    const atMs = Math.min(...calls.map((call) => call.deadline.atMs));
+    const beganMs = this.#config.clock.nowMs();
+    return this.#sent({
+      question: { method: "POST", path: GATHERED_PATH, headers: NO_HEADERS, body, read },
+      deadline: { atMs, signal: undefined, headers, hasAllHeaders: true },
+      rebuild: undefined,
+      resolve: (answer: ReturnType<typeof read>) => this.#handleAnswer(calls, lane, answer, beganMs),
+      reject: (error) => this.#handleFailure(calls, headers, error),
+    });
+  }
+
+  #handleAnswer(
+    calls: readonly Call[],
+    lane: Lane,
+    answer: ReturnType<typeof parseGatheredAnswer>,
+    beganMs: number,
+  ): void {
+    const tookMs = this.#config.clock.nowMs() - beganMs;
     if (tookMs > SLOW_MS) this.#groupCalls = Math.max(GROUP_CALLS_MIN, this.#groupCalls / 2);
     else if (tookMs < QUICK_MS && calls.length >= this.#groupCalls)
       this.#groupCalls = Math.min(GATHERED_CALLS_MAX / UNDER_WAY_MAX, 2 * this.#groupCalls);
@@ -168,7 +181,7 @@ export class Gatherer {
       try {
         // Most such calls have met another one by chance, and fit into the next group.
         if (reply === undefined && !call.wasLeftOut && tookMs < SLOW_MS) this.#add(lane, { ...call, wasLeftOut: true });
-        else if (reply === undefined) void this.#sendAlone(call, headers);
+        else if (reply === undefined) void this.#sendAlone(call, lane.headers);
         else if (reply.status < 300) call.resolve(readAnswer(call.question, "a node", reply));
         else call.reject(readError("a node", reply));
       } catch (error) {
@@ -181,7 +194,7 @@ export class Gatherer {
     this.#groupCalls = GROUP_CALLS_MIN;
     const known = error instanceof ClientError ? error : undefined;
     if (known?.code === "method-not-allowed") this.#aloneUntilMs = this.#config.clock.nowMs() + OLD_NODE_MS;
-    const hasNotRun = known !== undefined && !known.retryable && known.code !== "undecided" && known.code !== "aborted";
+    const hasNotRun = wasRefused(error);
     for (const call of calls) {
       if (hasNotRun) void this.#sendAlone(call, headers);
       else call.reject(known?.code === "undecided" ? inDoubt(known) : error);

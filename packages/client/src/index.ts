@@ -5,10 +5,14 @@ import { NodeClient } from "./node/node-client.js";
 import { nodePlatform } from "./node/platform.js";
 import type { RecordsClient } from "./records-client.js";
 
+/** Only a program's own `RecordsClient` may lack `log`. */
+type WithLogs<Input = unknown, Output = Input> = RecordsClient<Input, Output> &
+  Required<Pick<RecordsClient<Input, Output>, "log">>;
+
 /** Connects to a service, and checks and types the values of its records with a schema. */
 export function connect<Input, Output>(
   options: ConnectOptions & { readonly schema: Schema<Input, Output> },
-): RecordsClient<Input, Output>;
+): WithLogs<Input, Output>;
 /**
  * Connects to a service. It opens the first connection with the first call.
  * @throws {ClientError} `malformed` when an option is invalid.
@@ -16,7 +20,7 @@ export function connect<Input, Output>(
  * const client = connect({ urls: ["https://127.0.0.1:8001"], serviceCertificate });
  * const { txId } = await client.put("ship-1", { name: "Vega" });
  */
-export function connect(options: ConnectOptions): RecordsClient;
+export function connect(options: ConnectOptions): WithLogs;
 /**
  * Connects to a service whose application has the type `App`. Import only its type, so that no code
  * of the application gets into your program.

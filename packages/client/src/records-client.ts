@@ -2,6 +2,7 @@
 import type { Decimal, RecordAnswer } from "@sealane/wire/api";
 import type { Headers } from "@sealane/wire/session";
 import type { CallOptions } from "./call-options.js";
+import type { ProofRequest } from "./evidence-types.js";
 import type {
   GetOptions,
   ListOptions,
@@ -11,7 +12,7 @@ import type {
   PutManyResult,
   PutOptions,
 } from "./interface.js";
-import type { Reporting } from "./report/options.js";
+import type { Reporting, ReportOptions } from "./report/options.js";
 
 /**
  * What `connect` and `open` return without an application of your own. `Input` is what the option
@@ -21,17 +22,38 @@ export interface RecordsClient<Input = unknown, Output = Input> extends ProvingC
   /**
    * Stores a value under the next number of its log, such as `0000000017`. The numbers have no gap,
    * equal values all stay, and no call can change or remove the record. The client repeats the call
-   * after a failure, and that never makes a second record.
+   * after a failure, and that never makes a second record. The appends of one client keep the order
+   * of their calls, also if nothing awaits them. One that fails does not stop the later ones.
+   * @returns `unchanged` if the log had this `id` already. The key is then that of the first event.
    * @example
    * const { key } = await ledger.append({ action: "invoice.approved", total: 900 }, { as: "ada" });
    */
-  append(value: Input, options?: AppendOptions): Promise<{ readonly key: string; readonly txId: string }>;
+  append(
+    value: Input,
+    options?: AppendOptions,
+  ): Promise<{ readonly key: string; readonly txId: string; readonly unchanged?: true }>;
   /**
    * Returns what was appended, in that order. It reads only the events that it returns.
    * @example
    * for await (const { time, value } of ledger.events({ caller: "ada", newestFirst: true, limit: 50 })) show(time, value);
    */
   events(options?: EventsOptions): AsyncGenerator<AppendedEvent<Stored<Output>>, void, undefined>;
+  /**
+   * Returns a handle for the log with this name, such as that of one tenant. The handle can reach
+   * no other log. Names are the same only if their code points are. Each client that `connect` or
+   * `open` returns has this method.
+   * @throws {ClientError} `malformed` for a name that is missing, empty or very long.
+   * @example
+   * await ledger.log(session.tenant).append({ action: "invoice.paid" }, { tags: ["invoice:17"] });
+   */
+  log?(name: string): {
+    /** The keys of its events begin so. It is the name after `encodeURIComponent`, and a slash. */
+    readonly prefix: string;
+    append(value: Input, options?: Omit<AppendOptions, "prefix">): ReturnType<RecordsClient["append"]>;
+    events(options?: Omit<EventsOptions, "prefix">): AsyncGenerator<AppendedEvent<Stored<Output>>, void, undefined>;
+    report(options?: Omit<ReportOptions, "prefix" | "endpoint" | "callers" | "as">): ReturnType<Reporting["report"]>;
+    proof(key: string, options?: Omit<ProofRequest, "callers">): ReturnType<ProvingClient["proof"]>;
+  };
   put(key: string, value: Input, options?: PutOptions): Promise<PutAnswer>;
   putMany(
     records: readonly (readonly [key: string, value: Input])[],
@@ -58,6 +80,16 @@ export interface AppendOptions extends CallOptions {
   /** Names a log with numbers of its own, such as `acme/`. It ends with a slash. */
   readonly prefix?: string | undefined;
   /**
+   * Up to 16 texts by which `events` finds the event, such as `invoice:17`. The ledger keeps only
+   * their hashes, in an index. So put what a list or a report must show into the value too.
+   */
+  readonly tags?: readonly string[] | undefined;
+  /**
+   * If the log has an event with this id, the call stores nothing and returns that event, whatever
+   * its value is. An id lasts as long as the ledger. A tag and an id have 1 to 256 characters.
+   */
+  readonly id?: string | undefined;
+  /**
    * The credentials of this call's user at a service, or an `idempotency-key` for a call that you
    * may repeat yourself. A call with headers is not gathered.
    */
@@ -68,6 +100,8 @@ export interface AppendOptions extends CallOptions {
 export interface EventsOptions extends Omit<CallOptions, "as"> {
   /** Only the events of the caller with this name. */
   readonly caller?: string | undefined;
+  /** Only the events with this tag. Together with `caller`, the call reads all of those. */
+  readonly tag?: string | undefined;
   /** Only the events whose keys begin so. It ends with a slash. For all logs, leave it out. */
   readonly prefix?: string | undefined;
   readonly from?: Date | undefined;
@@ -93,6 +127,11 @@ export interface AppendedEvent<Value = unknown> {
   readonly caller?: string | undefined;
   /** Set if a program has named the caller with `as`, and nothing has checked that name. */
   readonly isProgramsWord?: true | undefined;
+  /**
+   * Set if a handler or a migration has changed or removed the record, as release 0.5.0 has allowed.
+   * `value` is still the one that was appended, or undefined if its history is out of reach.
+   */
+  readonly isChanged?: true | undefined;
   /** ISO 8601 in UTC. A proof shows the same time. */
   readonly time: string;
   readonly txId: string;

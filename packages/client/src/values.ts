@@ -1,6 +1,6 @@
 /** Turns the value of a record into JSON, after the option `schema` has checked it. */
 import { fieldsOf, safeText } from "@sealane/wire";
-import type { Schema } from "@sealane/wire/api";
+import { type Schema, writeJson } from "@sealane/wire/api";
 import { fieldName, isDate, issueText, type SchemaResult } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
 import { jsonText } from "./requests.js";
@@ -18,9 +18,26 @@ export function valueWriter(schema: Schema | undefined): ValueWriter {
     throw malformed('"schema" must be a Standard Schema, such as one of Zod, Valibot or ArkType');
   return (given, what) => {
     // The caller may fill its object again before an asynchronous schema has answered.
-    const value = copyOf(given, new Map());
-    return when(schema["~standard"].validate(value), (result) => checkedText(value, result, what));
+    const copies = new Map<object, object>();
+    const value = copyOf(given, copies);
+    const result = schema["~standard"].validate(value);
+    if (!isPromise(result)) return checkedText(value, result, what);
+    // The copy shares the instances of classes with the caller.
+    const shared = [...copies].flatMap(([original, copy]) => (original === copy ? [original] : []));
+    const before = textOrNothing(shared);
+    return result.then((checked) => {
+      if (textOrNothing(shared) === before) return checkedText(value, checked, what);
+      throw malformed(`the ${what} has changed while the schema checked it, so nothing was written. Pass a copy`);
+    });
   };
+}
+
+function textOrNothing(value: unknown): string | undefined {
+  try {
+    return writeJson(value);
+  } catch {
+    return undefined; // A schema may turn it into JSON.
+  }
 }
 
 export function when<T, R>(value: Soon<T>, use: (value: T) => R): Soon<R> {
@@ -32,12 +49,14 @@ export function isPromise<T>(value: Soon<T>): value is Promise<T> {
   return typeof value === "object" && typeof fieldsOf(value).then === "function";
 }
 
-/** Copies dates, lists and plain objects. `structuredClone` would take a `Decimal` apart. */
+/** Copies dates, bytes, lists and plain objects. `structuredClone` would take a `Decimal` apart. */
 function copyOf(value: unknown, copies: Map<object, object>): unknown {
   if (typeof value !== "object" || value === null) return value;
   const prototype: object | null = Object.getPrototypeOf(value);
   if (prototype === Date.prototype && isDate(value)) return new Date(value);
-  if (!Array.isArray(value) && prototype !== null && Object.getPrototypeOf(prototype) !== null) return value;
+  if (value instanceof Uint8Array) return Uint8Array.prototype.slice.call(value);
+  if (!Array.isArray(value) && prototype !== null && Object.getPrototypeOf(prototype) !== null)
+    copies.set(value, value);
   const known = copies.get(value);
   if (known !== undefined) return known;
   const copy = Array.isArray(value) ? value.slice() : { ...value };

@@ -44,7 +44,7 @@ interface KnownCommit {
 
 /** All attempts of one write. */
 export class WriteId {
-  readonly #id: string;
+  readonly text: string;
   readonly #known: KnownCommit;
   /**
    * A seqno that was committed before the first attempt. It is 0 until then, because a write can
@@ -57,7 +57,7 @@ export class WriteId {
   readonly isFence: boolean;
 
   constructor(id: string, known: KnownCommit, needsAnswer: boolean, isFence = false) {
-    this.#id = id;
+    this.text = id;
     this.#known = known;
     this.#needsAnswer = needsAnswer;
     this.#isInDoubt = isFence;
@@ -69,7 +69,7 @@ export class WriteId {
    * after the old one. An attempt that ran before the new seqno can no longer overtake anything.
    */
   forFence(): WriteId {
-    return new WriteId(this.#id, { seqno: this.#after, hasAsked: false }, false, true);
+    return new WriteId(this.text, { seqno: this.#after, hasAsked: false }, false, true);
   }
 
   /** Whether the client must ask a node for its last commit before it sends this write. */
@@ -88,8 +88,8 @@ export class WriteId {
    */
   nextHeaders(): Headers {
     if (this.#known.hasAsked) this.#after ||= this.#known.seqno;
-    const headers: Record<string, string> = { [this.#needsAnswer ? CALL_ID : WRITE_ID]: this.#id };
-    if (this.#needsAnswer || this.#isInDoubt) headers["idempotency-key"] = this.#id;
+    const headers: Record<string, string> = { [this.#needsAnswer ? CALL_ID : WRITE_ID]: this.text };
+    if (this.#needsAnswer || this.#isInDoubt) headers["idempotency-key"] = this.text;
     headers[this.#isInDoubt ? WRITE_AFTER : WRITE_SINCE] = `${this.#after}`;
     return headers;
   }

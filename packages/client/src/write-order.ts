@@ -24,7 +24,7 @@ export interface OrderedWrite<T> {
 }
 
 /** It keeps no body, because it may be kept for ever. */
-interface WriteInDoubt {
+export interface WriteInDoubt {
   readonly doubt: Doubt;
   readonly head: Omit<Request, "body">;
 }
@@ -81,27 +81,13 @@ export class WriteOrder {
     const forget = (): void => {
       for (const record of write.records) this.#doubts.delete(record);
     };
-    if (await this.#fence(write)) forget();
+    const doubts = new Set(write.records.flatMap((record) => this.#doubts.get(record) ?? []));
+    if (await fenceAll(this.#writer, [...doubts], write.deadline)) forget();
     // A caller whose fence was refused may get its right back. So the next write tries again,
     // unless this one succeeds, as it does with a primary that is too old to know fences.
     const answer = await write.send();
     forget();
     return answer;
-  }
-
-  /** @returns false if a fence was refused. */
-  async #fence({ records, deadline }: OrderedWrite<unknown>): Promise<boolean> {
-    const doubts = new Set(records.flatMap((record) => this.#doubts.get(record) ?? []));
-    try {
-      const results: boolean[] = [];
-      for (const { doubt, head } of doubts) results.push(await this.#writer.fence(doubt, head, deadline));
-      return results.every(Boolean);
-    } catch (cause) {
-      if (!(cause instanceof ClientError) || cause.code === "aborted") throw cause;
-      // A transaction that the error names is not one of this write.
-      const message = `this write was not sent, because an earlier one of its record is in doubt: ${cause.message}`;
-      throw new ClientError(cause.code, message, { retryable: cause.retryable, status: cause.status, cause });
-    }
   }
 
   #noteDoubt({ records, request: { method, path, headers } }: OrderedWrite<unknown>, error: unknown): void {
@@ -114,5 +100,17 @@ export class WriteOrder {
       if (this.#doubts.size <= DOUBTS_MAX) return;
       this.#doubts.delete(oldest);
     }
+  }
+}
+
+/** @returns false if a fence was refused. */
+export async function fenceAll(writer: Writer, doubts: readonly WriteInDoubt[], deadline: Deadline): Promise<boolean> {
+  try {
+    return (await Promise.all(doubts.map(({ doubt, head }) => writer.fence(doubt, head, deadline)))).every(Boolean);
+  } catch (cause) {
+    if (!(cause instanceof ClientError) || cause.code === "aborted") throw cause;
+    // A transaction that the error names is not one of this write.
+    const message = `this write was not sent, because one that must come before it is in doubt: ${cause.message}`;
+    throw new ClientError(cause.code, message, { retryable: cause.retryable, status: cause.status, cause });
   }
 }

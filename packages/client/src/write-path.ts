@@ -1,4 +1,5 @@
 /** Takes a write to the writer. It waits for its turn, and leaves with others or alone. */
+import { AppendLine, type LinedWrite } from "./append-line.js";
 import type { Platform } from "./carriers/platform.js";
 import type { Clock } from "./clock.js";
 import { ClientError } from "./errors.js";
@@ -14,8 +15,8 @@ import type { Rebuild, Writer } from "./writer.js";
 
 export interface Write<T> {
   readonly question: Question<T>;
-  /** What it changes, as `WriteOrder` takes it. */
-  readonly records: readonly string[];
+  /** What it changes, as `WriteOrder` takes it. All appends keep their order among each other. */
+  readonly records: readonly string[] | "append";
   readonly mayGather: boolean;
   readonly rebuild?: Rebuild<T> | undefined;
 }
@@ -32,7 +33,9 @@ export class WritePath {
   readonly #writer: Writer;
   readonly #exchange: Exchange;
   readonly #order: WriteOrder;
+  readonly #appends: AppendLine;
   readonly #gatherer: Gatherer | undefined;
+  readonly #appendGatherer: Gatherer | undefined;
   readonly #headers: ConnectOptions["headers"];
   /** Resolves when no earlier write waits for an asynchronous schema any more. */
   #line: Promise<unknown> | undefined;
@@ -45,7 +48,17 @@ export class WritePath {
     this.open = platform.folder && new OpenWrites();
     const afterTurn =
       options.clock === undefined ? platform.afterTurn : (then: () => void) => void clock.after(0, then);
-    if (options.gather === true) this.#gatherer = new Gatherer({ writer, clock, afterTurn });
+    this.#appends = new AppendLine(writer, exchange, clock);
+    if (options.gather !== true) return;
+    const send = ({ question, deadline, rebuild, resolve, reject }: LinedWrite): void =>
+      void writer.write(question, deadline, rebuild).then(resolve, reject);
+    this.#gatherer = new Gatherer({ send, keepsOrder: false, clock, afterTurn });
+    this.#appendGatherer = new Gatherer({
+      send: (write) => this.#appends.add(write),
+      keepsOrder: true,
+      clock,
+      afterTurn,
+    });
   }
 
   /** @param isAsynchronous - Whether its answer comes before its commit. */
@@ -57,7 +70,9 @@ export class WritePath {
     return this.open === undefined ? begin() : this.open.add(begin, isAsynchronous, deadline.signal);
   }
 
-  #send<T>({ question, records, mayGather, rebuild }: Write<T>, given: Deadline): Promise<T> {
+  #send<T>(write: Write<T>, given: Deadline): Promise<T> {
+    const { question, records, mayGather, rebuild } = write;
+    if (records === "append") return this.#append(write, given);
     const gatherer = mayGather && this.#gatherer?.takes(question) ? this.#gatherer : undefined;
     const deadline = gatherer !== undefined || this.#order.mustWait(records) ? this.#withHeaders(given) : given;
     const send = (): Promise<T> => {
@@ -65,6 +80,14 @@ export class WritePath {
       return (gatherer ?? this.#writer).write(question, deadline, rebuild);
     };
     return this.#order.run({ records, request: question, deadline, send });
+  }
+
+  async #append<T>({ question, mayGather, rebuild }: Write<T>, given: Deadline): Promise<T> {
+    const gatherer = this.#appendGatherer;
+    if (mayGather && gatherer?.takes(question)) return gatherer.write(question, this.#withHeaders(given), rebuild);
+    gatherer?.flush();
+    const deadline = this.#appends.isEmpty ? given : this.#withHeaders(given);
+    return new Promise((resolve, reject) => this.#appends.add({ question, deadline, rebuild, resolve, reject }));
   }
 
   /** A value that is checked quickly must not overtake an earlier one. */

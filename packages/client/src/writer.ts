@@ -45,8 +45,12 @@ export class Writer {
    * @param rebuild - Makes the answer from the transaction, if the answer was lost. Without it, the
    * service has to remember the answer, which costs more.
    */
-  async write<T>(question: Question<T>, deadline: Deadline, rebuild?: Rebuild<T>): Promise<T> {
-    const writeId = this.#writeIds.next(rebuild === undefined);
+  async write<T>(
+    question: Question<T>,
+    deadline: Deadline,
+    rebuild?: Rebuild<T>,
+    writeId = this.nextId(rebuild),
+  ): Promise<T> {
     const named = { writeId, ...question }; // V8 is slow to add a member after a spread
     const isAsync = isAsynchronous(question.path);
     /** The transaction that has executed the write, as far as the client knows. */
@@ -82,6 +86,10 @@ export class Writer {
       throw open;
     }
     return this.#lostAnswer(named, txId, deadline, rebuild);
+  }
+
+  nextId(rebuild: Rebuild<unknown> | undefined): WriteId {
+    return this.#writeIds.next(rebuild === undefined);
   }
 
   get confirmed(): string | undefined {

@@ -66,6 +66,10 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
     close(): Promise<void>;
   };
 
+/** Only a program's own `RecordsClient` may lack `log`. */
+type WithLogs<Input = unknown, Output = Input> = RecordsClient<Input, Output> &
+  Required<Pick<RecordsClient<Input, Output>, "log">>;
+
 /** What the result of `open` has beside the calls of a client. */
 type WithBackup = {
   /**
@@ -95,13 +99,15 @@ export function open<A extends App>(
 export function open<Input, Output>(
   folder: string | URL,
   options: OpenOptions & { readonly schema: Schema<Input, Output> },
-): Promise<Embedded<RecordsClient<Input, Output>> & WithBackup>;
-export function open(folder: string | URL, options?: OpenOptions): Promise<Embedded<RecordsClient> & WithBackup>;
+): Promise<Embedded<WithLogs<Input, Output>> & WithBackup>;
+export function open(folder: string | URL, options?: OpenOptions): Promise<Embedded<WithLogs> & WithBackup>;
 export async function open(
   folder: string | URL,
   options: OpenOptions = {},
 ): Promise<Embedded<ProvingClient> & WithBackup> {
   const start = checked("open", options, [...NAMES, "create", "visit", "backup"]);
+  if (folder === ":memory:")
+    process.emitWarning('open makes a folder with the name ":memory:". For a test, use `openTemporary`', "Sealane");
   return start(pathOf(folder, "open needs the path of a folder"), false);
 }
 
@@ -137,8 +143,8 @@ export function openTemporary<A extends App>(
 ): Promise<Embedded<ApplicationClient<A>>>;
 export function openTemporary<Input, Output>(
   options: TemporaryOptions & { readonly schema: Schema<Input, Output> },
-): Promise<Embedded<RecordsClient<Input, Output>>>;
-export function openTemporary(options?: TemporaryOptions): Promise<Embedded<RecordsClient>>;
+): Promise<Embedded<WithLogs<Input, Output>>>;
+export function openTemporary(options?: TemporaryOptions): Promise<Embedded<WithLogs>>;
 export async function openTemporary(options: TemporaryOptions = {}): Promise<Embedded<ProvingClient>> {
   if (typeof options !== "object") throw new TypeError("openTemporary takes no folder, only options");
   const start = checked("openTemporary", options, NAMES);

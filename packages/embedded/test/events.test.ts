@@ -1,29 +1,30 @@
-import { json, map, utf8Text } from "@sealane/kv";
-import { defineApp, everyone, recordsApp, write } from "@sealane/node/app";
+import { defineApp } from "@sealane/node/app";
 import { SeededRandom } from "@sealane/sim";
 import { fromUtf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
-import { all, seeds, temporary } from "./support.js";
+import { all, newFolder, opened, seeds, temporary, warnings } from "./support.js";
 
 const PREFIXES = ["", "shop-1/", "shop-10/", "shop-1/eu/", `${"𝒜".repeat(245)}/`];
 const CALLERS = ["ada", "ada@example.org", "null", "𝒜".repeat(256)];
+const TAGS = ["invoice:17", "invoice:170", "ada", "Zoë 𝒜"];
 const START = Date.UTC(2030, 0, 1);
 const keyOf = (number, prefix = "") => prefix + `${number}`.padStart(10, "0");
-const seqnoOf = ({ txId }) => Number(txId.split(".")[1]);
 
 test.each(seeds(4))("each question gets what a filter of all events gives, and so does a report: %i", async (seed) => {
   const random = new SeededRandom(seed);
   const maybe = (value) => (random.chance(0.5) ? value : undefined);
   let now = START;
   const ledger = await temporary({ gather: seed % 2 === 0, clock: () => now });
-  const model = [];
+  const [model, tagsOf] = [[], new Map()];
   for (let round = 0; round < 30; round++, now += random.below(3)) {
     const calls = Array.from({ length: 1 + random.below(16) }, async () => {
       const [prefix, caller, value] = [random.pick(PREFIXES), maybe(random.pick(CALLERS)), { total: random.below(2) }];
-      const answer = await ledger.append(value, { prefix, as: caller });
+      const tags = Array.from({ length: random.below(4) }, () => random.pick(TAGS));
+      const answer = await ledger.append(value, { tags, as: caller, ...(prefix && { prefix }) });
+      tagsOf.set(answer.key, tags);
       return { ...answer, value, caller, isProgramsWord: caller && true, time: new Date(now).toISOString() };
     });
-    model.push(...(await Promise.all(calls)).sort((a, b) => seqnoOf(a) - seqnoOf(b)));
+    model.push(...(await Promise.all(calls)));
   }
   for (const prefix of PREFIXES) {
     const keys = model.map(({ key }) => key).filter((key) => key.slice(0, -10) === prefix);
@@ -35,16 +36,17 @@ test.each(seeds(4))("each question gets what a filter of all events gives, and s
   for (let round = 0; round < 100; round++) {
     const first = START + random.below(30);
     const [from, to] = [maybe(new Date(first)), new Date(first + 1 + random.below(30))];
-    const [prefix, caller] = [maybe(random.pick(PREFIXES)), maybe(random.pick(CALLERS))];
+    const [prefix, caller, tag] = [PREFIXES, CALLERS, TAGS].map((list) => maybe(random.pick(list)));
     const [after, limit, newestFirst] = [maybe(random.pick(model).key), maybe(random.below(20)), random.chance(0.5)];
     const isReported = ({ key, time }) =>
       key.startsWith(prefix ?? "") && !(new Date(time) < from) && new Date(time) < to;
     const ordered = newestFirst ? model.toReversed() : model;
     const expected = ordered
       .slice(ordered.findIndex(({ key }) => key === after) + 1)
-      .filter((event) => isReported(event) && (caller === undefined || event.caller === caller));
+      .filter((event) => isReported(event) && (caller === undefined || event.caller === caller))
+      .filter(({ key }) => tag === undefined || tagsOf.get(key).includes(tag));
     const log = prefix ? { prefix } : {};
-    expect(await all(ledger.events({ ...log, caller, from, to, after, limit, newestFirst }))).toEqual(
+    expect(await all(ledger.events({ ...log, caller, tag, from, to, after, limit, newestFirst }))).toEqual(
       expected.slice(0, limit),
     );
     if (round % 25 !== 0) continue;
@@ -138,15 +140,116 @@ test("a call that its program repeats with an idempotency key is one event", asy
   expect(await all(ledger.events())).toHaveLength(1);
 });
 
-test("a list never shows a value that the application's own handler has put over an event", async () => {
-  const records = map("records", { key: utf8Text, value: json((value) => value) });
-  const overwrite = write({ allow: everyone, handler: (tx) => tx.map(records).put(keyOf(1), "other") });
-  const own = defineApp({ name: "own", endpoints: { "POST /overwrite": overwrite } });
-  await expect((await temporary({ app: own })).append(1)).rejects.toThrow("default application");
-  const ledger = await temporary({ app: { ...own, routes: [...own.routes, ...recordsApp.routes] } });
-  await ledger.append("first");
-  await ledger.call("POST /overwrite");
-  await expect(all(ledger.events())).rejects.toMatchObject({ code: "conflict" });
+test("an application without the endpoints of records says why it cannot append", async () => {
+  const app = defineApp({ name: "own", endpoints: {} });
+  await expect((await temporary({ app })).append(1)).rejects.toThrow("default application");
+});
+
+test.each([false, true])("an id gives the first event, also after ten years (gather: %s)", async (gather) => {
+  const folder = await newFolder();
+  let now = START;
+  const early = await opened(folder, { gather, clock: () => now });
+  const calls = [
+    ["a", 1],
+    ["b", 2],
+    ["a", 3],
+    ["c", 4],
+    ["b", 5],
+  ];
+  const [a, b, ...rest] = await Promise.all(calls.map(([id, value]) => early.append(value, { id, prefix: "x/" })));
+  expect(rest).toEqual([
+    { ...a, unchanged: true },
+    { key: keyOf(3, "x/"), txId: expect.any(String) },
+    { ...b, unchanged: true },
+  ]);
+  await early.close();
+
+  now += 10 * 366 * 86_400_000;
+  const late = await opened(folder, { gather, clock: () => now });
+  expect(await late.append("other", { id: "a", prefix: "x/", as: "bob", tags: ["t"] })).toEqual({
+    ...a,
+    unchanged: true,
+  });
+  for (const prefix of ["y/", "x/eu/"]) expect((await late.append(6, { id: "a", prefix })).key).toBe(keyOf(1, prefix));
+  expect((await all(late.events())).map(({ value }) => value)).toEqual([1, 2, 4, 6, 6]);
+  expect(await all(late.events({ tag: "t" }))).toEqual([]);
+});
+
+test("a tag or an id that cannot be kept as it is stops the append", async () => {
+  const ledger = await temporary();
+  const names = ["", " a", "a\n", "x".repeat(257), 17, null];
+  const lists = ["invoice:17", new Set(["a"]), Array(1), Array.from({ length: 17 }, (_, at) => `${at}`)];
+  for (const options of [
+    ...names.flatMap((name) => [{ id: name }, { tags: [name] }]),
+    ...lists.map((tags) => ({ tags })),
+  ])
+    await expect(ledger.append(1, options), JSON.stringify(options)).rejects.toMatchObject({ code: "malformed" });
+  for (const tag of ["", ["a"], 17])
+    await expect(all(ledger.events({ tag }))).rejects.toMatchObject({ code: "malformed" });
+  expect(await all(ledger.events())).toEqual([]);
+});
+
+test("the handle of a log takes any name, and reaches no other log", async () => {
+  let now = START;
+  const ledger = await temporary({ clock: () => now });
+  const names = [
+    "acme",
+    "acme/eu",
+    "acme%2Feu",
+    "Acme",
+    "acme ",
+    "Müller & Co",
+    "..",
+    "0000000001",
+    "a\nb",
+    "x".repeat(236),
+  ];
+  const keys = await Promise.all(names.map(async (name) => (await ledger.log(name).append(name, { tags: ["t"] })).key));
+  expect(keys).toEqual(names.map((name) => keyOf(1, `${encodeURIComponent(name)}/`)));
+  now += 60_000;
+  for (const [at, name] of names.entries()) {
+    const log = ledger.log(name);
+    const proven = [];
+    await all(await log.report({ to: new Date(START + 1), onPage: ({ changes }) => proven.push(...changes) }));
+    expect(proven.map(({ key }) => fromUtf8(key))).toEqual([keys[at]]);
+    expect(await all(log.events({ tag: "t" }))).toMatchObject([{ key: keys[at], value: name }]);
+    expect((await log.proof(keys[at])).verdict.result).toBe("proven");
+  }
+
+  for (const name of [undefined, null, "", " ", 17, ["acme"], "\ud800", "x".repeat(237)])
+    expect(() => ledger.log(name)).toThrow("the name of a log");
+  const log = ledger.log("acme");
+  for (const attempt of [
+    () => log.append(1, { prefix: "Acme/" }),
+    () => all(log.events({ prefix: "" })),
+    () => all(log.events({ after: keys[3] })),
+    () => all(log.events(new URLSearchParams("tag=t"))),
+    () => log.report({ prefix: "" }),
+    () => log.report({ endpoint: "/node/maps/records/changes" }),
+    () => log.report({ callers: true }),
+    () => log.proof(keys[3]),
+    () => log.proof({ map: "records", key: keys[3] }),
+    () => log.proof(keys[0], { callers: true }),
+  ])
+    await expect(attempt(), `${attempt}`).rejects.toMatchObject({ code: "malformed" });
+});
+
+test("what is probably a mistake gets a warning", async () => {
+  const ledger = await temporary();
+  await ledger.log("Müller & Co").append(1);
+  const heard = warnings();
+  await all(ledger.log("new tenant").events());
+  await all(ledger.events({ prefix: ledger.log("Müller & Co").prefix, tag: "none" }));
+  expect(heard).toEqual([]);
+  await all(ledger.events({ prefix: "Müller & Co/" }));
+  await ledger.append(1, { prefix: undefined });
+  await ledger.append(1, { id: undefined });
+  await ledger.append({ file: Buffer.from("hi") });
+  expect(heard).toEqual(
+    ['had the prefix "Müller & Co/"', 'empty "prefix"', 'undefined "id"', "a Buffer"].map((text) =>
+      expect.stringContaining(text),
+    ),
+  );
 });
 
 test("`ada` also finds her changes of a map", async () => {
@@ -154,4 +257,58 @@ test("`ada` also finds her changes of a map", async () => {
   for (const as of ["ada", "adam"]) await ledger.put(as, 1, { as });
   for (const caller of ["ada", "ada (program's word)"])
     expect((await ledger.call("GET /node/maps/records/changes", { query: { caller } })).transactions).toHaveLength(1);
+});
+
+test.each(seeds(3))("a log's report skips other logs, and misses no record with its prefix: %i", async (seed) => {
+  const random = new SeededRandom(seed);
+  let now = START;
+  const ledger = await temporary({ gather: true, clock: () => now });
+  const logs = ["a/", "a/eu/", "b/"];
+  for (let round = 0; round < 150; round++, now += random.below(2)) {
+    const prefix = random.chance(0.2) ? random.pick(logs) : "others/";
+    const key = `${prefix}note`;
+    const call = random.pick([
+      ...Array(6).fill(() => ledger.append(round, { prefix })),
+      () => ledger.put(key, round),
+      () => ledger.remove(key),
+      // One entry has both.
+      () =>
+        Promise.all([
+          ledger.call("POST /events", { query: { prefix: "others/" }, body: { value: 1 } }),
+          ledger.put(key, round),
+        ]),
+    ]);
+    await call();
+  }
+  const end = now + 1;
+  now += 60_000;
+  const changesIn = async (options) => {
+    const proven = [];
+    await all(await ledger.report({ ...options, onPage: ({ changes }) => proven.push(...changes) }));
+    return proven.map(({ key, txId }) => [fromUtf8(key), txId]);
+  };
+  for (let round = 0; round < 8; round++) {
+    const [first, prefix] = [START + random.below(end - START), random.pick(logs)];
+    const period = {
+      from: new Date(round === 0 ? 0 : first),
+      to: new Date(round < 2 ? end : first + 1 + random.below(40)),
+    };
+    const whole = await changesIn(period);
+    expect(await changesIn({ ...period, prefix })).toEqual(whole.filter(([key]) => key.startsWith(prefix)));
+  }
+});
+
+test("the report of a log has all its pages, also if its events have one time", async () => {
+  let now = START;
+  const ledger = await temporary({ gather: true, clock: () => now });
+  const pad = "x".repeat(2_000);
+  await Promise.all(
+    Array.from({ length: 3_000 }, (_, n) => ledger.log(`${Math.floor(n / 50) % 2}`).append({ n, pad })),
+  );
+  now += 60_000;
+  const pages = [];
+  await all(
+    await ledger.log("1").report({ to: new Date(START + 1), onPage: ({ changes }) => pages.push(changes.length) }),
+  );
+  expect([pages.length > 2, pages.reduce((sum, count) => sum + count)]).toEqual([true, 1_500]);
 });

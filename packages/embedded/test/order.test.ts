@@ -2,6 +2,7 @@ import { json, map, utf8Text } from "@sealane/kv";
 import { defineApp, everyone, read, write } from "@sealane/node/app";
 import { SeededRandom } from "@sealane/sim";
 import { expect, test } from "vitest";
+import { z } from "zod";
 import { all, newFolder, opened, seeds } from "./support.js";
 
 const LONG = "x".repeat(70_000);
@@ -98,4 +99,63 @@ test("gathering keeps the order of an application's writes to one path", async (
   await Promise.all(numbers.slice(0, 50).map((n) => send("PUT", n, OPTIONS[n % OPTIONS.length])));
   await Promise.all([send("POST", 50), send("POST", 51, { signal })]);
   expect(await ledger.call("GET /doc")).toEqual(numbers);
+});
+
+test.each(seeds(4))("appends that nothing awaits keep the order of their calls: %i", async (seed) => {
+  const random = new SeededRandom(seed);
+  const folder = await newFolder();
+  const schema = z.object({ n: z.number(), text: z.string() }).refine(async () => true);
+  const options = { gather: seed % 2 === 0, ...(seed % 4 > 1 && { schema }) };
+  const ledger = random.pick([await opened(folder, options), await opened(folder, options)]);
+  const [expected, calls] = [[], []];
+  let given = {};
+  // One object serves all calls.
+  const event = { n: 0, text: "" };
+  for (; event.n < 1_500; event.n++) {
+    if (random.chance(0.1)) given = random.pick([...OPTIONS, { headers: { "idempotency-key": "" } }]);
+    const kind = random.chance(0.02) ? random.pick(["long", "refused", "id", "id", "id"]) : "plain";
+    event.text = kind === "long" ? LONG : "";
+    const own = { refused: { prefix: "no slash" }, id: { id: "once", prefix: "a/" } }[kind];
+    const headers = given.headers && { "idempotency-key": `${event.n}` };
+    calls.push(
+      ledger
+        .append(event, { prefix: random.pick(["a/", "b/"]), ...given, headers, ...own })
+        .catch(({ code }) => expect([kind, code]).toEqual(["refused", "malformed"])),
+    );
+    if (kind !== "refused" && !(kind === "id" && expected.some((each) => each.kind === kind)))
+      expected.push({ kind, n: event.n, caller: given.as });
+    if (random.chance(0.01)) await new Promise(setImmediate);
+  }
+  await Promise.all(calls);
+  expect((await all(ledger.events())).map(({ value, caller }) => [value.n, caller])).toEqual(
+    expected.map(({ n, caller }) => [n, caller]),
+  );
+});
+
+test("30,000 appends at once keep their order, and share their entries", async () => {
+  const ledger = await opened(await newFolder(), { gather: true, timeoutMs: 120_000 });
+  const answers = await Promise.all(Array.from({ length: 30_000 }, (_, n) => ledger.append(n)));
+  expect(answers.filter(({ key }, n) => Number(key) !== n + 1)).toEqual([]);
+  expect(new Set(answers.map(({ txId }) => txId)).size).toBeLessThan(2_000);
+});
+
+test("a call that is repeated with its idempotency key is one event, whichever call it follows", async () => {
+  const ledger = await opened(await newFolder());
+  const both = () => Promise.all([ledger.append("before"), ledger.append(1, { headers: { "idempotency-key": "a" } })]);
+  expect((await both())[1]).toEqual((await both())[1]);
+});
+
+test("an asynchronous schema gets the value as it was at the call, or the call fails", async () => {
+  class Invoice {
+    total = 1;
+  }
+  const ledger = await opened(await newFolder(), { schema: z.any().refine(async () => true) });
+  const [bytes, invoice] = [Buffer.from([1]), new Invoice()];
+  const calls = [ledger.append({ bytes }), ledger.append({ invoice }), ledger.append(new Invoice())];
+  bytes[0] = invoice.total = 2;
+  expect((await Promise.allSettled(calls))[1].reason.message).toContain("has changed while the schema checked it");
+  expect((await all(ledger.events())).map(({ value }) => value)).toEqual([
+    { bytes: { type: "Buffer", data: [1] } },
+    { total: 1 },
+  ]);
 });

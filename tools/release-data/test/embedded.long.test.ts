@@ -1,8 +1,11 @@
 /** Today's `open` continues the folder, the log and the time stamps of each release. */
+import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import type { ProvingClient } from "@sealane/client";
 import { type Embedded, type OpenOptions, open } from "@sealane/embedded";
+import { migration, recordsApp } from "@sealane/node";
 import { need } from "@sealane/tidy/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { expectReleasesApart } from "../../../packages/embedded/test/processes/holding.js";
@@ -13,7 +16,7 @@ import { startAuthority } from "../src/authority.js";
 import { GATHERED, STAMPED, TRUSTING } from "../src/make-embedded.js";
 import { hasEmbedded, hasEvents } from "../src/programs.js";
 import type { Report } from "../src/report.js";
-import { dataOf, LAST_RELEASE, libraryOf, RELEASES } from "./support.js";
+import { dataOf, LAST_RELEASE, libraryOf, RELEASES, temporaryDir } from "./support.js";
 import { expectVerdicts, todayIn } from "./today.js";
 
 async function openWhole(folder: string, report: Report, options: OpenOptions): Promise<Embedded<ProvingClient>> {
@@ -166,6 +169,37 @@ test.each(RELEASES.filter(hasEvents))("the logs of %s keep their events, and con
   expect((await ledger.append({ total: 3 }, { prefix: "acme/" })).key).toBe("acme/0000000003");
   expect((await ledger.append({ action: "logout" })).key).toBe("0000000002");
   expect((await ledger.proof("acme/0000000001")).verdict.result).toBe("proven");
+});
+
+test("events that a migration of 0.5.0 has changed are listed as they were, and are named", async () => {
+  const folder = join(await temporaryDir(), "ledger");
+  const program = `const { embedded: { open }, node: { recordsApp } } = await import(process.argv[1]);
+    const first = await open(process.argv[2]);
+    for (const total of [1, 2, 3]) await first.append({ total }, { prefix: "acme/" });
+    await first.close();
+    const step = (tx) => {
+      tx.put("records", Buffer.from("acme/0000000001"), Buffer.from('{"total":9}'));
+      tx.remove("records", Buffer.from("acme/0000000002"));
+    };
+    await (await open(process.argv[2], { app: { ...recordsApp, migrations: [{ name: "change", step }] } })).close();`;
+  await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program, await libraryOf("0.5.0"), folder]);
+
+  const ledger = await open(folder, { app: { ...recordsApp, migrations: [migration("change", () => {})] } });
+  onTestFinished(() => ledger.close());
+  const log = ledger.log("acme");
+  await log.append({ total: 4 });
+  const listed = [];
+  for await (const { value, isChanged } of log.events()) listed.push([value.total, isChanged]);
+  expect(listed).toEqual([
+    [1, true],
+    [2, true],
+    [3, undefined],
+    [4, undefined],
+  ]);
+  await expect(ledger.put("acme/0000000002", "again")).rejects.toMatchObject({ code: "forbidden" });
+  await writeFile(join(folder, "../report.html"), await log.report({ onPage() {} }));
+  const verified = todayIn(join(folder, "..")).run("verify", "report.html", ...TRUSTING);
+  await expect(verified).rejects.toThrow(/changed/);
 });
 
 test("a folder is never held by 0.4.0 and by today's release at once", async () => {

@@ -10,17 +10,19 @@ import { prefixIn, wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
-type EventsFlags = ServiceOptions & Pick<EventsOptions, "caller" | "prefix" | "from" | "to" | "newestFirst" | "limit">;
+type EventsFlags = ServiceOptions &
+  Pick<EventsOptions, "caller" | "tag" | "prefix" | "from" | "to" | "newestFirst" | "limit">;
 
 export function addEvents(program: Command, io: Io): void {
   const command = addCommand(program, "events", {
-    summary: "print the events of a log, by caller and period",
+    summary: "print the events of a log, by tag, caller and period",
     description:
       "Print what programs have stored with `ledger.append`. A date means that whole day in UTC. A caller is unverified " +
       "if only the program has given that name. To prove the events, use `sealane proof export`.",
     example: "events --caller ada --newest-first --limit 50 --data-dir ledger",
   })
     .option("--caller <name>", "only the events of this caller")
+    .option("--tag <text>", "only the events with this tag, such as invoice:17")
     .option("--prefix <text>", "only this log, such as acme/")
     .option("--from <time>", "the first day, such as 2025-01-01, or the time at which the period begins", since)
     .option("--to <time>", "the last day, or the time before which the period ends", until)
@@ -28,7 +30,7 @@ export function addEvents(program: Command, io: Io): void {
     .option("--limit <n>", "stop after this many", wholeNumber(1, Number.MAX_SAFE_INTEGER))
     .option("--json", "print each one as a JSON line");
   addServiceOptions(command).action(async (flags: EventsFlags) => {
-    const { caller, from, to, newestFirst, limit } = flags;
+    const { caller, tag, from, to, newestFirst, limit } = flags;
     if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
     if (flags.as !== undefined && caller === undefined)
       io.warnLine("sealane: --as only says who asks. For the events of one caller, give --caller.");
@@ -41,6 +43,7 @@ export function addEvents(program: Command, io: Io): void {
         );
       for await (const event of client.events({
         caller,
+        tag,
         from,
         to,
         newestFirst,
@@ -56,7 +59,8 @@ export function addEvents(program: Command, io: Io): void {
   });
 }
 
-function lineOf({ key, time, caller, isProgramsWord, value }: AppendedEvent): string {
+function lineOf({ key, time, caller, isProgramsWord, isChanged, value }: AppendedEvent): string {
   const who = caller === undefined ? [] : [`by ${JSON.stringify(caller)}${isProgramsWord ? " (unverified)" : ""}`];
-  return [key, time, ...who, writeJson(value)].join("  ");
+  const what = value === undefined ? [] : [writeJson(value)];
+  return [key, time, ...who, ...(isChanged ? ["(its record was changed later)"] : []), ...what].join("  ");
 }

@@ -13,11 +13,12 @@ export async function listEvents(
   client: LinkedClient,
   { fields, signal }: Question,
 ): Promise<views.Page<views.Event | views.Restore>> {
-  const { caller, prefix, next: after } = fields;
+  const { caller, tag, prefix, next: after } = fields;
   // The extra event shows that there is another page.
   const asked = {
     ...periodIn(fields),
     caller,
+    tag,
     ...(prefix && { prefix }),
     after,
     newestFirst: true,
@@ -36,12 +37,13 @@ export async function listEvents(
   return { items, next: null };
 }
 
-function shownEvent({ key, value, time, txId, caller, isProgramsWord }: AppendedEvent): views.Event {
+function shownEvent({ key, value, time, txId, caller, isProgramsWord, isChanged }: AppendedEvent): views.Event {
   return {
     key: shownKey(key),
     txId,
     time: Date.parse(time),
     caller: caller === undefined ? null : shownCaller({ caller, isProgramsWord }),
-    ...summaryOf(writeJson(value)),
+    ...(isChanged && { isChanged }),
+    ...summaryOf(value === undefined ? "" : writeJson(value)),
   };
 }

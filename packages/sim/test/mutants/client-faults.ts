@@ -51,6 +51,16 @@ export const CLIENT_FAULTS: readonly Fault[] = [
     "this.#noteDoubt(write, error);",
     "",
   ]),
+  fault("append overtakes", "a node runs an append before the one that it follows", [
+    "node/src/app/follows.ts",
+    "if (follows && ",
+    "if (false && ",
+  ]),
+  fault("append in doubt", "an append that has ended in doubt can overtake the next one", [
+    "client/src/append-line.ts",
+    "const doubt = this.#writer.doubtOf(error);",
+    "const doubt = undefined;",
+  ]),
   fault("call without id", "call sends only an idempotency key", [
     WRITE_IDS,
     "  nextHeaders(): Headers {\n",

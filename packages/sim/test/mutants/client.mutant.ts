@@ -3,6 +3,7 @@
  * Without a fault, none may fail.
  */
 import { expect, test } from "vitest";
+import { simulateAppends } from "../real-client/simulate-appends.js";
 import { simulateClients, simulateCutOffPrimary, simulateRollBacks } from "../real-client/simulate-clients.js";
 import { simulateGathering } from "../real-client/simulate-gathering.js";
 import { simulateOrder } from "../real-client/simulate-order.js";
@@ -17,6 +18,7 @@ test("the fault is found", async ({ task }) => {
   for (const [faults, simulate, calls] of [
     [/gathered/, simulateGathering, "gathered calls"],
     [/no turns|no fence/, simulateOrder, "calls that nobody awaits"],
+    [/append/, simulateAppends, "appends that nobody awaits"],
   ]) {
     for (let seed = 1; seed <= 20 && found.length === 0 && faults.test(process.env.FAULT ?? ""); seed++) {
       const violation = await simulate(seed).then(

@@ -1,6 +1,7 @@
 /** Many simulated runs with the real client. */
 import { expect, test } from "vitest";
 import { seeds } from "../support.js";
+import { simulateAppends } from "./simulate-appends.js";
 import { simulateClients } from "./simulate-clients.js";
 import { simulateGathering } from "./simulate-gathering.js";
 import { simulateOrder } from "./simulate-order.js";
@@ -22,10 +23,13 @@ test("each gathered call runs once, and gets its own answer", async () => {
   expect(shared).toBeGreaterThan(20 * RUNS.gathered);
 });
 
-test("one client's writes of a record take effect in the order of its calls", async () => {
+test.each([
+  ["writes of a record", simulateOrder],
+  ["appends", simulateAppends],
+])("one client's %s take effect in the order of its calls", async (_, simulate) => {
   const all = [];
   for (const seed of seeds(RUNS.gathered)) {
-    const { report, ends } = await simulateOrder(seed);
+    const { report, ends } = await simulate(seed);
     expect(report.violation, `seed ${seed}`).toBeUndefined();
     all.push(...ends);
   }

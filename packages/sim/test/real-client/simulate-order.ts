@@ -53,18 +53,18 @@ function judge(committed, calls) {
   }
 }
 
+/** A call may end early, by its time limit or by its signal. */
+export function drawEnd(random, time) {
+  const way = random.pick(["plain", "plain", "plain", "short", "ended"]);
+  if (way !== "ended") return way === "short" ? { timeoutMs: 100 } : {};
+  const ending = new AbortController();
+  time.after(random.upTo(30), () => ending.abort());
+  return { signal: ending.signal };
+}
+
 export async function simulateOrder(seed) {
   const random = new SeededRandom(seed ^ 0x6f726472);
   const calls = [];
-
-  /** A call may end early, by its time limit or by its signal. */
-  function drawEnd(time) {
-    const way = random.pick(["plain", "plain", "plain", "short", "ended"]);
-    if (way !== "ended") return way === "short" ? { timeoutMs: 100 } : {};
-    const ending = new AbortController();
-    time.after(random.upTo(30), () => ending.abort());
-    return { signal: ending.signal };
-  }
 
   function send(client, keys, value, end) {
     const [key] = keys;
@@ -77,7 +77,7 @@ export async function simulateOrder(seed) {
 
   const callsWith = (client, time) => async () => {
     const call = { keys: random.chance(0.1) ? RECORDS : [random.pick(KEYS)] };
-    call.end = await send(client, call.keys, calls.push(call) - 1, drawEnd(time)).then(
+    call.end = await send(client, call.keys, calls.push(call) - 1, drawEnd(random, time)).then(
       () => "ok",
       (error) => (error instanceof ClientError ? error.code : expect.fail(error.stack)),
     );

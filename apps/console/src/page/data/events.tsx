@@ -14,11 +14,11 @@ import { ValueSummary } from "./summary.js";
 const MAP = "records";
 
 export function Events() {
-  const { caller, since, until, key } = view.value;
+  const { tag, caller, since, until, key } = view.value;
   const prefix = logOf(view.value.prefix);
   // Each search asks again, because new events may have come.
   const [searches, setSearches] = useState(0);
-  const fields = useMemo(() => ({ prefix, caller, since, until }), [prefix, caller, since, until, searches]);
+  const fields = useMemo(() => ({ prefix, tag, caller, since, until }), [prefix, tag, caller, since, until, searches]);
   const events = usePages("events", fields);
   const subject = useMemo(() => (key === undefined ? undefined : { map: MAP, key }), [key]);
   const report = useEvidence("audit");
@@ -30,7 +30,7 @@ export function Events() {
   const search = (form: HTMLFormElement) => {
     const given = filtersIn(form);
     const scope = { prefix: logOf(given.prefix), since: given.since, until: given.until };
-    changeView({ ...scope, caller: given.caller });
+    changeView({ ...scope, tag: given.tag, caller: given.caller });
     setSearches(searches + 1);
     setUnfolded(true);
     return scope;
@@ -53,6 +53,9 @@ export function Events() {
       </div>
       <div class={isUnfolded || isFiltered ? undefined : "folded"}>
         <Filters label="Log (key prefix)" onApply={(_, form) => search(form)}>
+          <Field label="Tag">
+            <Input name="tag" type="search" shown={tag} />
+          </Field>
           <Field label="Caller">
             <Input name="caller" type="search" shown={caller} />
           </Field>
@@ -66,15 +69,15 @@ export function Events() {
               aria-disabled={report.isBusy}
               onClick={(event) => saveReport(event.currentTarget.form)}
             >
-              {report.isBusy ? "Verifying…" : "Get a report of all callers"}
+              {report.isBusy ? "Verifying…" : "Get a report of all events"}
             </button>
           </div>
         </Filters>
       </div>
-      {caller !== undefined && (
+      {(caller ?? tag) !== undefined && (
         <p class="notice">
-          The caller filters only this list. A report shows an auditor that nothing is missing, so it has all callers of
-          the log and the period.
+          A tag or a caller filters only this list. A report shows an auditor that nothing is missing, so it has all
+          events of the log and the period.
         </p>
       )}
       <EvidenceView of={reported === searches || report.problem !== undefined ? report : {}} />
@@ -107,6 +110,7 @@ export function Events() {
               </div>
               <div>
                 <ValueSummary of={event} />
+                {event.isChanged && <p class="notice">Its record was changed or removed later. See its proof.</p>}
               </div>
             </li>
           ),
