@@ -84,6 +84,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const backup = await read<Report>("backup");
   const large = await read<Report>("large");
   const log = await read<Report>("log");
+  const tenants = await read<Report>("tenants");
   const cache = await read<Report>("cache");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
@@ -103,6 +104,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     ["backup", [backup.conditions, ...verdictTable(verdictsOf(backup))]],
     ["large", [large.conditions, ...verdictTable(verdictsOf(large))]],
     ["log", [log.conditions, ...verdictTable(verdictsOf(log))]],
+    ["tenants", [tenants.conditions, ...verdictTable(verdictsOf(tenants))]],
     ["cache", [cache.conditions, ...verdictTable(verdictsOf(cache))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);

@@ -10,6 +10,7 @@ import { benchBackup } from "./embedded/backup.js";
 import { benchEmbedded } from "./embedded/index.js";
 import { benchLarge } from "./embedded/large.js";
 import { benchLog } from "./embedded/log.js";
+import { benchTenants } from "./embedded/tenants.js";
 import { conditionsNow, openTable, publish, writeFigures } from "./figures.js";
 import { benchLedger } from "./ledger/index.js";
 import { buildEtcdGenerator } from "./load/etcd-generator.js";
@@ -104,6 +105,11 @@ bench("large", "a ledger with ten million events beside SQLite; it takes one or 
   .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
   .action((options: Options & { readonly project: string }) =>
     print(benchLarge(options.quick, options.project), options),
+  );
+bench("tenants", "a rare tag and a small tenant's month among a million events; it takes five minutes")
+  .requiredOption("--project <dir>", "a folder in which sealane is installed")
+  .action((options: Options & { readonly project: string }) =>
+    print(benchTenants(options.quick, options.project), options),
   );
 bench("log", "questions to an audit log with ten million events; it takes about an hour and 20 GB")
   .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")

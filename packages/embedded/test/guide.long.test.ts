@@ -9,7 +9,8 @@ import { verify } from "@sealane/verify";
 import { expect, onTestFinished, test } from "vitest";
 import { all, newFolder, opened } from "./support.js";
 
-runReadme(new URL("../../../docs/embedded.md", import.meta.url), new URL("..", import.meta.url));
+for (const page of ["embedded", "folder"])
+  runReadme(new URL(`../../../docs/${page}.md`, import.meta.url), new URL("..", import.meta.url));
 
 /** What the examples of the guide have left. */
 const left = (name) => fileURLToPath(new URL(`../.sealane/embedded/${name}`, import.meta.url));
@@ -25,7 +26,7 @@ test("an auditor checks personal details with OpenSSL, and the report after they
   expect(await all(ledger.events({ caller: person }))).toMatchObject([{ value: { details: digest } }]);
   const report = await new Response(await ledger.report()).text();
   const verdict = await verify(report, { serviceCertificate: readFileSync(left("ledger/service.pem"), "utf8") });
-  expect(verdict).toMatchObject({ result: "proven", title: expect.stringContaining("complete: 4 changes") });
+  expect(verdict).toMatchObject({ result: "proven", title: expect.stringContaining("complete: 3 events") });
   const found = [digest, person, "terms.accepted", "ada@example.org", "192.0.2.7", salt].map((each) =>
     report.includes(each),
   );
@@ -35,7 +36,12 @@ test("an auditor checks personal details with OpenSSL, and the report after they
 test("the service of the guide lets no stranger in, and only the web server name a caller", async () => {
   const users = { web: { apiKey: "web-key", roles: ["web"] }, ada: { apiKey: "ada-key", roles: [] } };
   const dir = await newFolder();
-  const cluster = await startCluster({ dir, app: (await import(left("service.ts"))).default, nodes: 1, users });
+  const cluster = await startCluster({
+    dir,
+    app: (await import(left("../folder/service.ts"))).default,
+    nodes: 1,
+    users,
+  });
   onTestFinished(() => cluster.stop());
   const [web, ada, stranger] = ["web-key", "ada-key", undefined].map((key) => {
     const client = connect({ ...cluster, headers: () => ({ "x-api-key": key }) });

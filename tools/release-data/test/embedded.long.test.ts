@@ -7,6 +7,7 @@ import type { ProvingClient } from "@sealane/client";
 import { type Embedded, type OpenOptions, open } from "@sealane/embedded";
 import { migration, recordsApp } from "@sealane/node";
 import { need } from "@sealane/tidy/programs";
+import { verify } from "@sealane/verify";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { expectReleasesApart } from "../../../packages/embedded/test/processes/holding.js";
 import { LINUX, openedOn } from "../../../packages/embedded/test/processes/system.js";
@@ -197,9 +198,8 @@ test("events that a migration of 0.5.0 has changed are listed as they were, and 
     [4, undefined],
   ]);
   await expect(ledger.put("acme/0000000002", "again")).rejects.toMatchObject({ code: "forbidden" });
-  await writeFile(join(folder, "../report.html"), await log.report({ onPage() {} }));
-  const verified = todayIn(join(folder, "..")).run("verify", "report.html", ...TRUSTING);
-  await expect(verified).rejects.toThrow(/changed/);
+  const verdict = await verify(await log.report({ onPage() {} }), { serviceCertificate: ledger.serviceCertificate });
+  expect(verdict).toMatchObject({ result: "limited", title: expect.stringMatching(/changed|removed/) });
 });
 
 test("a folder is never held by 0.4.0 and by today's release at once", async () => {
