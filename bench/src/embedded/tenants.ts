@@ -9,7 +9,7 @@ import { runNode } from "./run-node.js";
 const FEW_EVENTS = 10_000;
 /** So many events share an entry. */
 const TOGETHER = 100;
-/** The small tenant has so many events, which are spread over the month. Half of them have the tag. */
+/** The small tenant has so many events, spread over the month. Half of them have the tag. */
 const OWN_EVENTS = 100;
 
 const COMMON = `import { open } from "sealane";

@@ -58,7 +58,7 @@ function sqlite(file: string): Database {
   return {
     serial: "integer primary key",
     query: async (statement) => run(statement),
-    // It awaits nothing. On this one connection, the relay would see a row that is then rolled back.
+    // It awaits nothing. On this one connection, the relay could see a row before its rollback.
     async transaction(statements) {
       database.exec("begin immediate");
       try {

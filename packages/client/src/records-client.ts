@@ -128,7 +128,7 @@ export interface AppendedEvent<Value = unknown> {
   /** Set if a program has named the caller with `as`, and nothing has checked that name. */
   readonly isProgramsWord?: true | undefined;
   /**
-   * Set if a handler or a migration has changed or removed the record, as release 0.5.0 has allowed.
+   * Set if a handler or a migration has changed or removed the record, as 0.5.0 has allowed.
    * `value` is still the one that was appended, or undefined if its history is out of reach.
    */
   readonly isChanged?: true | undefined;

@@ -21,16 +21,11 @@ const IS_CALL = 'request.headers["call-id"] !== undefined';
 const FIND_ANSWER = "const first = keyed && firstAnswer(tx, keyed, fate !== undefined);";
 
 export const CLIENT_FAULTS: readonly Fault[] = [
-  fault(
-    "new id after a roll-back",
-    "a write takes a new id when its transaction was rolled back",
-    [WRITER, "const writeId = this.#writeIds.next(", "let writeId = this.#writeIds.next("],
-    [
-      WRITER,
-      "        txId = undefined;\n",
-      "        txId = undefined;\n        named.writeId = writeId = this.#writeIds.next(rebuild === undefined);\n",
-    ],
-  ),
+  fault("new id after a roll-back", "a write takes a new id when its transaction was rolled back", [
+    WRITER,
+    "        txId = undefined;\n",
+    "        txId = undefined;\n        named.writeId = writeId = this.#writeIds.next(rebuild === undefined);\n",
+  ]),
   fault("batch written again", "putMany sends its batch again to learn the results", [
     CLIENT,
     "batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));",

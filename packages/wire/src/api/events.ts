@@ -27,7 +27,7 @@ const EventsPage = knownFields({
     knownFields({
       key: Key,
       value: optional(json),
-      /** Such an event has no value here. The history of its record has the one that was appended. */
+      /** Such an event has no value here. The history of its record has the first one. */
       isChanged: optional(oneOf(true)),
       caller: optional(text(CALLER_CHARS_MAX)),
       isProgramsWord: optional(oneOf(true)),

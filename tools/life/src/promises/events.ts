@@ -1,4 +1,4 @@
-/** Each event stays as it was, with its caller. Numbers have no gap, no key returns, and ids last. */
+/** Each event stays as it was, with its caller and id. Numbers have no gap, and no key returns. */
 import { rejects } from "node:assert";
 import type { AppendedEvent, EventsOptions, RecordsClient } from "@sealane/client";
 import { fromUtf8 } from "@sealane/wire";

@@ -11,12 +11,12 @@ import { records } from "./stored.js";
 
 export type Row = readonly [map: string, key: Uint8Array, value: Uint8Array];
 
-/** What the appends of a transaction have written, by their keys. Some may have been undone since. */
+/** What the appends of a transaction have written, by their keys. Some may have been undone. */
 const appended = new WeakMap<Transaction, Map<string, readonly Row[]>>();
 /** A handler can write any bytes as a key. */
 const lenient = new TextDecoder("utf-8", { ignoreBOM: true });
 
-/** The only way to write an event. @param rows - The record, and its rows in the tables of events. */
+/** The only way to write an event. @param rows - The record, and then its rows in the tables. */
 export function putEvent(tx: Transaction, key: string, rows: readonly Row[]): void {
   for (const row of rows) tx.put(...row);
   appended.set(tx, (appended.get(tx) ?? new Map()).set(key, rows));
