@@ -24,51 +24,54 @@ async function setUp() {
   return { folder, options, ledger, real, check, log: localLog(join(folder, "log")) };
 }
 
-test("an old copy gets no time stamp for its end, and an absent key and a quiet period do", async () => {
-  const { folder, options, ledger: first, real, check, log } = await setUp();
-  const from = new Date();
-  await first.put("a", 1);
-  await first.close();
-  const [{ size }] = await listTimestamps(log);
-  for (const name of ["copy", "stale"]) await cp(folder, `${folder}-${name}`, { recursive: true });
-  const ledger = await opened(folder, options);
-  await ledger.put("a", 2);
-  const to = new Date(Date.now() + 1);
-  for (const [key, how] of [["b"], ["b", { record: true }], ["a", { at: to }]])
-    expect((await check((await ledger.proof(key, how)).proof)).result).toBe("proven");
-  expect(await check(await ledger.report({ from: to }))).toMatchObject({
-    result: "proven",
-    title: expect.stringMatching(/complete: 0 changes.*, time-stamped up to/),
-  });
-
-  const heard = warnings();
-  const copy = await opened(`${folder}-copy`);
-  // All entries that the first file shows are in the true log, which has later time stamps too.
-  for (const how of [{ checkpoints: { log } }, { record: true }])
-    expect(await check(await copy.report({ from, to, ...how }))).toMatchObject({
-      result: "limited",
-      title: expect.stringMatching(/1 change.*, but only what it shows has time stamps/),
+test.each([{}, { prefix: "a" }])(
+  "an old copy gets no time stamp for its end, and an absent key and a quiet period do: %j",
+  async (keys) => {
+    const { folder, options, ledger: first, real, check, log } = await setUp();
+    const from = new Date();
+    await first.put("a", 1);
+    await first.close();
+    const [{ size }] = await listTimestamps(log);
+    for (const name of ["copy", "stale"]) await cp(folder, `${folder}-${name}`, { recursive: true });
+    const ledger = await opened(folder, options);
+    await ledger.put("a", 2);
+    const to = new Date(Date.now() + 1);
+    for (const [key, how] of [["b"], ["b", { record: true }], ["a", { at: to }]])
+      expect((await check((await ledger.proof(key, how)).proof)).result).toBe("proven");
+    expect(await check(await ledger.report({ from: to, ...keys }))).toMatchObject({
+      result: "proven",
+      title: expect.stringMatching(/complete: 0 changes.*, time-stamped up to/),
     });
-  expect(heard).toEqual(Array(2).fill(expect.stringContaining("will not pass")));
 
-  const stale = (await (await opened(`${folder}-stale`, options)).proof("a")).proof;
-  const demands = { serviceCertificate: ledger.serviceCertificate, timestamps: { authority: real } };
-  expect((await verify(stale, demands)).result).toBe("proven");
-  expect((await verify(stale, { ...demands, asked: { at: to.getTime() } })).result).toBe("limited");
+    const heard = warnings();
+    const copy = await opened(`${folder}-copy`);
+    // All entries that the first file shows are in the true log, which has later time stamps too.
+    for (const how of [{ checkpoints: { log } }, { record: true }])
+      expect(await check(await copy.report({ from, to, ...keys, ...how }))).toMatchObject({
+        result: "limited",
+        title: expect.stringMatching(/1 change.*, but only what it shows has time stamps/),
+      });
+    expect(heard).toEqual(Array(2).fill(expect.stringContaining("will not pass")));
 
-  // The copy gets a time stamp for its statement, nine days later.
-  const authority = (token, note) => {
-    const stamp = real(token, note);
-    const isNew = !Buffer.from(note).includes(`\n${size}\n`);
-    return { ...stamp, timeMs: stamp.timeMs + (isNew ? 9 * DAY_MS : 0) };
-  };
-  expect(
-    await check(await (await opened(`${folder}-copy`, options)).report({ from, to }), { authority }),
-  ).toMatchObject({
-    result: "limited",
-    title: expect.stringContaining("its end got a time stamp only 9 days"),
-  });
-});
+    const stale = (await (await opened(`${folder}-stale`, options)).proof("a")).proof;
+    const demands = { serviceCertificate: ledger.serviceCertificate, timestamps: { authority: real } };
+    expect((await verify(stale, demands)).result).toBe("proven");
+    expect((await verify(stale, { ...demands, asked: { at: to.getTime() } })).result).toBe("limited");
+
+    // The copy gets a time stamp for its statement, nine days later.
+    const authority = (token, note) => {
+      const stamp = real(token, note);
+      const isNew = !Buffer.from(note).includes(`\n${size}\n`);
+      return { ...stamp, timeMs: stamp.timeMs + (isNew ? 9 * DAY_MS : 0) };
+    };
+    expect(
+      await check(await (await opened(`${folder}-copy`, options)).report({ from, to, ...keys }), { authority }),
+    ).toMatchObject({
+      result: "limited",
+      title: expect.stringContaining("its end got a time stamp only 9 days"),
+    });
+  },
+);
 
 test("a log with only the first index gets its times, and a full file keeps every change stamped", async () => {
   const { folder, ledger, check, log } = await setUp();

@@ -208,7 +208,7 @@ export class StampedLedger {
   }
 
   pages(map: string, since: number, until: number, prefix = ""): string[] {
-    const { prover, state } = this;
+    const { prover } = this;
     const question = {
       map,
       prefix: utf8(prefix),

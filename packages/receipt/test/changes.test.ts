@@ -71,3 +71,27 @@ test("a period names its last day only if it has all of that day", () => {
   expect(periodText(MARCH + 1, APRIL)).toBe("2026-03-01 00:00:00.001 through 2026-03-31 (UTC)");
   expect(periodText(0, APRIL + 1)).toBe("From the beginning until 2026-04-01 00:00:00.001 (UTC)");
 });
+
+test("a zone moves the days of a period, and each time shows its offset", () => {
+  const berlin = new Zone("Europe/Berlin");
+  const [december, january] = ["2026-11-30T23:00Z", "2026-12-31T23:00Z"].map(Date.parse);
+  expect(berlin.period(december, january)).toBe("2026-12-01 through 2026-12-31 (Europe/Berlin)");
+  // The clocks go back between these two.
+  expect(["2026-10-25T00:30Z", "2026-10-25T01:30Z"].map((time) => berlin.iso(Date.parse(time)))).toEqual([
+    "2026-10-25T02:30:00.000+02:00",
+    "2026-10-25T02:30:00.000+01:00",
+  ]);
+  expect(new Zone("America/St_Johns").moment(january + 1)).toBe("2026-12-31 19:30:00.001 (America/St_Johns)");
+  expect(new Zone("Mars/Olympus").moment(january)).toBe("2026-12-31 23:00:00 (UTC)");
+});
+
+test("the CSV names hidden characters as the page does, and no text can imitate that", async () => {
+  const { table } = await reportOf([
+    { "a\u200b": '{"n\u00a0":"p\u0430y"}', "a<U+200B>": "1" },
+    "ada\u00ad (program's word)",
+  ]);
+  const [, heads, imitation, hidden] = csvOf(table);
+  expect(heads).toContain("value.n<U+00A0>");
+  expect(hidden).toContain(`"ada<U+00AD> (program's word)",a<U+200B>,p<U+0430>y,`);
+  expect(imitation).toContain(",a<U+003C>U+200B>,");
+});

@@ -147,9 +147,9 @@ export function coverWith(leaves: readonly Uint8Array[]): Forging["cover"] {
     const size = Math.min(2 ** Math.floor(Math.log2(to - from)), from & -from || Number.POSITIVE_INFINITY);
     return [base64(rootOf(from, size)), ...between(from + size, to)];
   };
-  return ({ transactions, statement, root }) => {
+  return ({ transactions, after, statement, root }) => {
     let from = 0;
-    for (const entry of statement ? [...transactions, statement] : transactions) {
+    for (const entry of [...transactions, after, statement].filter(Boolean)) {
       const seqno = Number(entry.txId.split(".")[1]);
       entry.hashes = between(from, seqno);
       from = seqno + 1;

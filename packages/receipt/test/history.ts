@@ -82,6 +82,8 @@ function filesOf(ledger: StampedLedger, way: "plain" | "recorded"): Evidence[] {
       ...events.slice(0, sent),
     ],
     ...(isRecorded && {
+      "a prefix with notes": withNotes(ledger, () => pages("records", hour(1), hour(9), "a")),
+      "a state with notes": withNotes(ledger, () => ledger.statePages("records", hour(3))),
       "a state": ledger.statePages("records", hour(3)),
       "a state with a prefix and callers": [
         ...callers,
@@ -130,6 +132,13 @@ export function identitiesUntil(last: string): string {
   const signature = suite.sign(service.keyPair.privateKey, utf8(`${format}\n${current}\n${id} ${last} new-key\n`));
   const former = [{ id, last, endedBy: "new-key", key: base64(key) }];
   return JSON.stringify({ format, service: current, former, signature: base64(signature) });
+}
+
+function withNotes(ledger, make) {
+  ledger.marksEvents = true;
+  const pages = make();
+  ledger.marksEvents = false;
+  return pages;
 }
 
 /** The other files keep the version of release 0.4.0. */

@@ -66,7 +66,10 @@ test.each(Object.keys(FILES))("%s is witnessed only if it comes from the witness
 });
 
 test("an old disk can only assert, although the witnesses have all entries that it shows", async () => {
-  for (const file of [story(true).proof("m", "b"), html(story(true).pages("m", 0, 9_000))]) {
+  for (const file of [
+    story(true).proof("m", "b"),
+    ...["", "b"].map((prefix) => html(story(true).pages("m", 0, 9_000, prefix))),
+  ]) {
     const verdict = await verify(await witnessed(file, story().sign()), demand);
     expect(verdict).toMatchObject({ error: { code: "below-level" }, fileAlone: { level: "asserted" } });
     expect(verdict.fileAlone.title).toMatch(/\(asserted by the operators\)$/);
