@@ -59,7 +59,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "9f7a26ef8e7888e8c71a9962b8441ab2284f850d97435a896b83ea200b98390e",  # this release
+    "6d60d8f444697e358fd6330def297eb04a3bbff0ad39b4537ef825fa526e07d7",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -813,7 +813,8 @@ class Pages:
     def close(self):
         page, statement, after = self.page, self.page.statement, getattr(self.page, "after", None)
         if after is not None:
-            need(after.time >= (page.at + 1 if self.kind == "state" else page.until), "it dates an entry before its end")
+            end = page.at + 1 if self.kind == "state" else page.until
+            need(after.time >= end, "it dates an entry before its end")
             self.add_leaf(self.tree, after, timed_commitment(after))
         if statement is not None:
             caller = b"statement\t" + sha(statement.text.encode()).hex().encode()
@@ -2241,7 +2242,8 @@ def notes_of(facts, policy):
     """Returns the parts of the file that this run has not checked."""
     notes, numbering = [], getattr(facts, "numbering", None)
     if numbering and numbering["isMarked"]:
-        who = "Only the key that signed this file states" if facts.service else "Nobody has signed"
+        signer = "the key that signed this file" if facts.standing == "current" else "a former key of the service"
+        who = f"Only {signer} states" if facts.service else "Nobody has signed"
         notes.append(f"{who} which keys are events, and which of them were changed.")
     elif numbering:
         notes.append("Some keys look like events. This file has an earlier format, and does not say if they are.")
@@ -2249,7 +2251,8 @@ def notes_of(facts, policy):
     if numbering and numbering["unfollowed"]:
         notes.append("The numbers of some events were not followed. Ask for fewer logs in a file.")
     if 0 < getattr(facts, "since", 0) < getattr(facts, "began", 0) and not is_before_ledger(facts):
-        notes.append(f"The file states that the ledger began at {iso(facts.began)}. It says nothing about the time before.")
+        notes.append(f"The file states that the ledger began at {iso(facts.began)}. "
+                     "It says nothing about the time before.")
     if getattr(facts, "has_checkpoint", False) and policy is None:
         notes.append("The file has a checkpoint. Signatures of witnesses on it count only with --policy.")
     if getattr(facts, "has_timestamps", False):

@@ -19,6 +19,7 @@ import { auditFileStart, readAuditFile } from "../src/audit.js";
 import { APRIL, fileOf, HOSTILE, invoices, MARCH, writeHostile } from "./exports.js";
 import { packed } from "./forge.js";
 import { history } from "./history.js";
+import { acme, keyOf } from "./logs.js";
 
 need("pdftotext");
 
@@ -150,6 +151,45 @@ describe("the auditor's file in Chromium", () => {
     expect(await shown(Buffer.from(`\uFEFF${servicePem}`, "utf16le"))).toEqual(["good", title, 4]);
     await page.getByText("Details, witnesses").click();
     await page.getByText("The service of your certificate service.pem signed it").waitFor();
+  });
+
+  test("events show in the file's zone, and the file is checked once for its own key", async () => {
+    const start = auditFileStart(servicePem, { timeZone: "Europe/Berlin" });
+    const { page, complaints } = await open(
+      fileOf(acme().march("acme/")).replace(auditFileStart(servicePem), () => start),
+    );
+    expect(await page.locator("header").textContent()).toMatch(
+      /Events of "acme\/"\s+2026-03-01 01:00:00 until 2026-04-01 02:00:00 \(Europe\/Berlin\)\s+The ledger began/,
+    );
+    expect(await page.locator("th").allTextContents()).toContain("Time (Europe/Berlin)");
+    expect((await rowsOf(page))[0].slice(0, 3)).toEqual([
+      "2026-03-01 01:00:00.000+01:00",
+      "none",
+      keyOf("acme/", 1_204),
+    ]);
+    // Each pass sets the length of the progress bar.
+    const passes = await page.evaluateHandle(() => {
+      const seen = [];
+      new MutationObserver((each) => seen.push(...each)).observe(document.querySelector("progress"), {
+        attributeFilter: ["max"],
+      });
+      return seen;
+    });
+    const passesAfter = async (pem: string) => [
+      (await choose(page, "certificate", pem))[0],
+      await passes.evaluate((seen) => seen.length),
+    ];
+    const other = pemEncode("CERTIFICATE", createService().certificate);
+    expect(await passesAfter(servicePem)).toEqual(["good", 0]);
+    expect(await passesAfter(other + servicePem)).toEqual(["good", 0]);
+    expect(await passesAfter(other)).toEqual(["bad", 1]);
+    expect(await passesAfter(servicePem)).toEqual(["good", 2]);
+    expect(complaints).toEqual([]);
+  });
+
+  test("a gap is red before the reader has chosen a certificate", async () => {
+    const { verdict } = await open(fileOf(acme().without(keyOf("acme/", 1_207), "acme/")));
+    expect(verdict).toEqual(["bad", expect.stringContaining('event 1,207 of "acme/" is missing')]);
   });
 
   test("a state shows its values and their callers, and the reader's policy makes it witnessed", async () => {

@@ -21,7 +21,7 @@ const VIEWER = "<!doctype html>";
 
 /** A page of an export or a state is checked inside an auditor's file. */
 function fileOf(block: string): string {
-  if (block.startsWith("{") && /"format": "sealane\/(export|state)/.test(block))
+  if (block.startsWith("{") && /"format": ?"sealane\/(export|state)/.test(block))
     return fileOf(`${DATA_START}\n${firstLine(serviceCertificate)}${auditFilePage(block)}${auditFileEnd()}`);
   return block.startsWith(DATA_START) ? `${VIEWER}\n${block}` : block;
 }
@@ -142,4 +142,17 @@ test.runIf(process.platform === "linux")("Python fails with one line on a full d
   const words = ["-c", 'exec "$@" > /dev/full', "sh", python, "-B", SCRIPT, "missing.json"];
   const { status, stderr } = spawnSync("sh", words, { encoding: "utf8" });
   expect({ status, stderr }).toEqual({ status: 1, stderr: expect.stringMatching(/^The output is incomplete.*\n$/) });
+});
+
+test("the export of version 4 has two events without a gap", async () => {
+  const [file, certificate] = [
+    fileOf(blockOf("An export of version 4")),
+    blockOf("The certificate of the third ledger"),
+  ];
+  const verdicts = [
+    await verify(file, { serviceCertificate: certificate }),
+    ...inPython([[file]], policy, certificate),
+  ];
+  const title = expect.stringContaining("events 1 to 2, without a gap");
+  expect(verdicts).toMatchObject(Array(2).fill({ result: "proven", level: "recorded", title }));
 });

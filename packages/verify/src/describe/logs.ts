@@ -77,7 +77,7 @@ function rangeFields(numbering: Numbering | undefined): Field[] {
     : fields;
 }
 
-function numberParts(numbering: Numbering, { isUnsigned }: ExportFacts | StateFacts): Part[] {
+function numberParts(numbering: Numbering, { isUnsigned, standing }: ExportFacts | StateFacts): Part[] {
   const { isMarked, events, faults, faultCount, lookalikes, unfollowed } = numbering;
   const sentence = (text: string): Part => limit(`${text.charAt(0).toUpperCase()}${text.slice(1)}.`);
   const parts = faults.map((each) => sentence(faultText(each, isMarked ? "event" : "number")));
@@ -95,7 +95,8 @@ function numberParts(numbering: Numbering, { isUnsigned }: ExportFacts | StateFa
     parts.push(holds("In each log, the numbers in this file follow each other without a gap or a repeat."));
   if (lookalikes > 0)
     parts.push(limit("Some keys look like events, but are ordinary records. They can change, and can skip numbers."));
-  const who = isUnsigned ? "Nobody has signed" : "Only the key that signed this file states";
+  const signer = standing === "current" ? "the key that signed this file" : "a former key of the service";
+  const who = isUnsigned ? "Nobody has signed" : `Only ${signer} states`;
   return [...parts, limit(`${who} which keys are events, and which of them were changed.`)];
 }
 

@@ -111,7 +111,7 @@ export function timestampProblems(dated: Dated): Lack[] {
   return problems;
 }
 
-/** No file shows when its ledger began. So the time before that cannot count as a pause. */
+/** No file proves when its ledger began. So the time before that cannot count as a pause. */
 function longestPause({ pause, before }: { readonly pause: Pause; readonly before: Pause | undefined }): Pause {
   return before !== undefined && before.fromMs > 0 && lengthOf(before) > lengthOf(pause) ? before : pause;
 }

@@ -1,0 +1,87 @@
+/** Reports of a real ledger's events: from a program, from the command, and from the files. */
+import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { text } from "node:stream/consumers";
+import { verify } from "@sealane/verify";
+import { expect, test } from "vitest";
+import { newFolder, opened, warnings } from "../../../packages/embedded/test/support.js";
+import { decide } from "../../../packages/receipt/src/page/audit/decide.js";
+import { command } from "./fake-io.js";
+
+test("after a restore has lost an event, each kind of report has no gap and no repeat", async () => {
+  const folder = await newFolder();
+  const [backup, key, secrets, out] = ["backup", "key.pem", "secrets.json", "out.html"].map(
+    (name) => `${folder}-${name}`,
+  );
+  warnings();
+  async function append(...values: number[]) {
+    const ledger = await opened(folder, { backup });
+    for (const value of values) await ledger.append(value, { prefix: "acme/" });
+    await ledger.close();
+  }
+  await append(1, 2);
+  await cp(backup, `${backup}-old`, { recursive: true });
+  await append(3);
+  await rename(`${folder}/recovery-key.pem`, key);
+  for (const lost of [folder, backup]) await rm(lost, { recursive: true });
+  await rename(`${backup}-old`, backup);
+  expect(await command(["restore", backup, "--key", key, "--data-dir", folder])).toMatchObject({ code: 0 });
+  await append(4, 5);
+
+  const ledger = await opened(folder, { backup });
+  const { serviceCertificate } = ledger;
+  const file = await text(await ledger.report({ prefix: "acme/", record: true }));
+  await expect(ledger.report({ prefix: "acme" })).rejects.toThrow('give "acme/"');
+  await ledger.close();
+  const { facts, title } = await verify(file, { serviceCertificate });
+  expect(title).toContain("events 1 to 4, without a gap");
+  const [{ txId, to }] = facts.recoveries;
+  const acceptedRecoveries = [`${txId.view}.${txId.seqno}@${new Date(to).toISOString()}`];
+  expect((await verify(file, { serviceCertificate, acceptedRecoveries })).result).toBe("proven");
+
+  const made = async (...words: string[]) => {
+    const { out: lines } = await command(["proof", ...words, "--prefix", "acme/", "--out", out, "--force", "--json"]);
+    return JSON.parse(lines[0]);
+  };
+  expect((await made("state", "--data-dir", folder)).numbering).toEqual(facts.numbering);
+  await command(["ledger", "recover-secrets", backup, "--encryption-key", key, "--out", secrets]);
+  await writeFile(`${folder}.pem`, serviceCertificate);
+  const files = ["--ledger", backup, "--secrets", secrets, "--service-cert", `${folder}.pem`];
+  expect(await made("export", "--from", "2020-01-01", ...files)).toMatchObject({
+    numbering: facts.numbering,
+    began: new Date(facts.began).toISOString(),
+  });
+  // Anyone can change the marks of a file without a signature.
+  const unsigned = await verify(await readFile(out), { serviceCertificate });
+  expect(unsigned.title).toContain(': 4 changes of keys with the prefix "acme/"');
+  expect(unsigned.parts.map(({ text }) => text).join()).toContain("Nobody has signed which keys are events");
+});
+
+test("a report names its zone, and its maker hears of a misspelled prefix", async () => {
+  const folder = await newFolder();
+  const ledger = await opened(folder);
+  const heard = warnings();
+  await ledger.append(1, { prefix: "M%C3%BCller/" });
+  await ledger.putMany([1, 2, 4].map((number) => [`beta/000000000${number}`, number]));
+  const { serviceCertificate: carried } = ledger;
+  const file = await text(await ledger.report({ prefix: "beta/", timeZone: "Asia/Kolkata" }));
+  expect([file.includes('"timeZone":"Asia/Kolkata"'), heard]).toEqual([true, []]);
+  expect((await decide(file, { carried })).claim).toContain("3 records that look like events but are none");
+  for (const timeZone of ["Berlin", "", 1])
+    await expect(ledger.report({ timeZone })).rejects.toMatchObject({ code: "malformed" });
+  await text(await ledger.report({ prefix: "Müller/", record: true }));
+  expect(heard).toEqual([expect.stringContaining('"Müller/", which no key has')]);
+  await ledger.close();
+
+  const out = `${folder}.html`;
+  const exported = (...more: string[]) =>
+    command(["proof", "export", "--data-dir", folder, "--from", "2020-01-01", "--out", out, ...more]);
+  expect(await exported("--time-zone", "Berlin")).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("Europe/Berlin"),
+  });
+  expect(await exported("--time-zone", "Europe/Berlin", "--prefix", "Beta/")).toMatchObject({
+    code: 0,
+    err: expect.stringContaining("no key has this prefix"),
+  });
+  expect(await readFile(out, "utf8")).toContain('"timeZone":"Europe/Berlin"');
+});
