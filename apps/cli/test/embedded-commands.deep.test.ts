@@ -65,7 +65,7 @@ test("after a restore that has lost an event, the others keep their time stamps"
   const checkpoints = { log: await openLogSource(at("ledger/log")) };
   await writeFile(at("report.html"), await restored.report({ from, to, checkpoints }));
   const trust = ["--service-cert", at("new/service.pem"), "--timestamp-ca", authority.rootFile];
-  expect(await run(0, "verify", at("report.html"), ...trust)).toMatch(/complete: 1 change.*time-stamped/);
+  expect(await run(0, "verify", at("report.html"), ...trust)).toMatch(/complete: event 1, without a gap.*time-stamped/);
   await expect(restored.report({ checkpoints, onPage() {} })).rejects.toThrow("After a restore, begin a new log");
 
   await restored.close();

@@ -108,7 +108,11 @@ export async function loseTheDiskTwice(place?: string, env?: object): Promise<vo
   expect(listed.join(" ")).toBe("created approved paid restore created approved paid restore new");
   expect(last.stderr).toBe("");
   for (const [life, { tokens }] of months.entries()) {
-    const passes = { code: 0, result: "proven", title: expect.stringMatching(/complete: 2 changes.*time-stamped/) };
+    const passes = {
+      code: 0,
+      result: "proven",
+      title: expect.stringMatching(/complete: events \d to \d, without a gap.*time-stamped/),
+    };
     const signer = (number: number) => ({ certificate: `number ${number} of 3 in ledger/certificates.pem` });
     expect(await verified(`made-${life}.html`)).toMatchObject({ ...passes, ...signer(life + 1) });
     expect(await verified(`again-${life}.html`)).toMatchObject({ ...passes, ...signer(3) });

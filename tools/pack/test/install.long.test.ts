@@ -66,7 +66,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
         '{"action":"invoice.approved","total":900}\n',
       );
       const verifying = "sealane verify report.html --service-cert ledger/service.pem --level recorded";
-      expect(await sh(verifying, project)).toContain("complete: 1 change");
+      expect(await sh(verifying, project)).toContain("complete: event 1, without a gap");
     });
 
     test("the command finds the application of audit logs", async () => {

@@ -36,6 +36,12 @@ export async function expectVerdicts(dir: string, verdicts: readonly Verdict[] =
   for (const verdict of verdicts) {
     // A cosignature grows older.
     const lasting = JSON.parse(JSON.stringify(verdict, (name, value) => (name === "ageSeconds" ? undefined : value)));
-    expect.soft(await todayIn(dir).verdict(...verdict.args), verdict.args.join(" ")).toMatchObject(lasting);
+    // A verdict may newly say what the file's format does not show.
+    const isNew = ({ isLimit, text }) =>
+      isLimit && text.includes("This file has an earlier format") && !JSON.stringify(verdict).includes(text);
+    const today = JSON.stringify(await todayIn(dir).verdict(...verdict.args), (name, value) =>
+      name === "parts" ? value.filter((part) => !isNew(part)) : value,
+    );
+    expect.soft(JSON.parse(today), verdict.args.join(" ")).toMatchObject(lasting);
   }
 }

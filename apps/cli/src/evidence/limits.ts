@@ -1,11 +1,12 @@
 /** Says why a genuine file is not proven, and what its reader can do about that. */
 
 import type { StateFacts, Valid } from "@sealane/verify";
-import { openRecoveries, timestampProblems } from "@sealane/verify/internal";
+import { isBroken, openRecoveries, timestampProblems } from "@sealane/verify/internal";
 import { recoveryName } from "@sealane/wire/internal";
 import { howToConfirm } from "./check.js";
 
 export const SEE_VERIFY = "`sealane verify` names its limits, and exits with 1 for it";
+export const BROKEN_LOG = "an event is missing, repeated, changed or removed. The output says which";
 const OTHER_LIMIT = "the file is genuine, but it leaves something open. The output says what";
 const FORMER_KEY = "only a former key of the service vouches for this. To confirm it,";
 
@@ -13,6 +14,7 @@ export function whyLimited(verdict: Valid, acceptedRecoveries?: readonly string[
   if (verdict.kind === "receipt" && verdict.facts.standing === "former") return `${FORMER_KEY} ${howToConfirm()}`;
   if (verdict.kind !== "proof" && verdict.kind !== "audit-file" && verdict.kind !== "state-file") return OTHER_LIMIT;
   const { facts, level } = verdict;
+  if (verdict.kind !== "proof" && isBroken(verdict.facts)) return BROKEN_LOG;
   const { slowest, delayMsMax = 0, unstamped = 0 } = verdict.dated ?? {};
   if (slowest !== undefined && slowest.delayMs > delayMsMax)
     return "the time stamp came later than --timestamp-within allows, so it proves little";
