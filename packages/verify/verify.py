@@ -59,7 +59,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "6d60d8f444697e358fd6330def297eb04a3bbff0ad39b4537ef825fa526e07d7",  # this release
+    "abc4aa83ed4cca3281b6d3dec3364a00180728019986a390b8626eb732f92199",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -2078,7 +2078,7 @@ def mishap_of(stream, error):
         (rb'(?=\{).*?[{,]\s*"(ok"\s*:\s*(true|false)|result"\s*:\s*"(proven|limited|refused|unchecked)")',
          f"this is a verdict in JSON, which anybody can write. {original} that it is about"),
         (rb'\{\s*"error"\s*:\s*\{', "this is an error that a node has answered with. Read it, and ask for the file again"),
-        (rb'\{\s*"format"\s*:\s*"sealane/(export|state)/',
+        (rb'\{.*?"format"\s*:\s*"sealane/(export|state)/',
          "this is a single page of a period or a state. Ask for the whole file"),
     ):
         if re.match(pattern, start, re.IGNORECASE | re.DOTALL | re.MULTILINE):

@@ -211,18 +211,11 @@ test("a file passes only for its own question, and shows its callers and the ser
   const future = ["proof", "state", "--endpoint", "/consents", "--at", "2999-12-31", "--out", at("future")];
   expect(await command([...future, ...as("olga")])).toEqual(fails(/is in the future/));
 
-  await ok(
-    "proof",
-    "export",
-    "--endpoint",
-    "/consents",
-    ...EVER,
-    "--to",
-    "2020-12-31",
-    "--out",
-    at("year"),
-    ...as("olga"),
-  );
+  const year = ["proof", "export", "--endpoint", "/consents", ...EVER, "--to", "2020-12-31", "--out", at("year")];
+  expect(await command([...year, ...as("olga")])).toMatchObject({
+    code: 1,
+    err: expect.stringContaining("before the ledger"),
+  });
   // The node does not show this history to a caller without a key.
   const unanswered = await command(["proof", "verify", at("year"), ...trust, "--with", service[1], "--json"]);
   expect([JSON.parse(unanswered.out[0]).ok, unanswered.code]).toEqual([false, 1]);

@@ -94,7 +94,7 @@ beforeAll(async () => {
   const report = readFileSync(at("report.html"), "utf8");
   for (const width of [76, 998]) save(`${width}-report.html`, wrapped(report, width));
   save("error.json", JSON.stringify({ error: { code: "forbidden", message: "This needs a role." } }));
-  save("page.json", /^\{"format":"sealane\/export.*/m.exec(report)[0]);
+  save("page.json", /^\{.*"format":"sealane\/export.*/m.exec(report)[0]);
   save("report.gz", gzipSync(report));
   execFileSync(python, ["-c", MAILER], { cwd: dir });
 

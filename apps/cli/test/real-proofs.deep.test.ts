@@ -170,8 +170,13 @@ test("an auditor's file fails if a row is left out, changed or added, and under 
   const made = await command(exporting("audit.html", ...from, "--to", "9999-12-31"));
   expect(made).toMatchObject({ code: 0, err: expect.stringMatching(/--to is in the future/) });
   expect(await json(...exporting("a.html", ...from, "--prefix", "a/"))).toMatchObject([{ ok: true, changes: 3 }]);
-  const empty = await json(...exporting("empty.html", ...EVER, "--to", "2020-12-31"));
-  expect(empty).toMatchObject([{ changes: 0, since: "2020-01-01T00:00:00.000Z", until: "2021-01-01T00:00:00.000Z" }]);
+  const empty = await command([...exporting("empty.html", ...EVER, "--to", "2020-12-31"), "--json"]);
+  expect(empty).toMatchObject({ code: 1, err: expect.stringContaining("before the ledger began") });
+  expect(JSON.parse(empty.out[0])).toMatchObject({
+    changes: 0,
+    since: "2020-01-01T00:00:00.000Z",
+    until: "2021-01-01T00:00:00.000Z",
+  });
   expect(await command(exporting("audit.html", ...from))).toEqual(fails(/already exists/));
   expect(await command(exporting("none.html", "--from", "9999-01-01"))).toEqual(fails(/--from is in the future/));
 

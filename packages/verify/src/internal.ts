@@ -17,7 +17,7 @@ export {
 } from "./audit-file/listing.js";
 export { RowTag } from "./audit-file/row-tag.js";
 export { describeFinding } from "./describe/describe.js";
-export { isUnusedPrefix } from "./describe/logs.js";
+export { isBeforeLedger, isUnusedPrefix } from "./describe/logs.js";
 export { TIMESTAMPS_UNCHECKED, timestampProblems } from "./describe/timestamps.js";
 export { keyDifference } from "./keys/asked-key.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";

@@ -74,7 +74,7 @@ test("its standalone server logs, shows one user's events, and gives a report th
   await download.saveAs(report);
   const asked = `--from ${from.toISOString()} --to ${to.toISOString()} --service-cert ${ledger}/service.pem`;
   const verdict = await sh(`npx sealane verify ${report} --list ${asked} 2>&1`, project);
-  expect(verdict).toMatch(/The period is complete: (events \d to \d|2 events in 2 logs), without a gap/);
+  expect(verdict).toMatch(/The period is complete: events \d to \d, without a gap/);
   expect(verdict.match(/old-\d/g)).toEqual(["old-1", "old-2"]);
   await page.goto(pathToFileURL(report).href);
   await page.getByText("Not yet checked").first().waitFor();

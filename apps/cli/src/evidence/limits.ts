@@ -1,12 +1,11 @@
 /** Says why a genuine file is not proven, and what its reader can do about that. */
 
-import type { StateFacts, Valid } from "@sealane/verify";
-import { isBroken, openRecoveries, timestampProblems } from "@sealane/verify/internal";
+import type { AuditFacts, StateFacts, Valid } from "@sealane/verify";
+import { isBeforeLedger, isBroken, openRecoveries, timestampProblems } from "@sealane/verify/internal";
 import { recoveryName } from "@sealane/wire/internal";
 import { howToConfirm } from "./check.js";
 
 export const SEE_VERIFY = "`sealane verify` names its limits, and exits with 1 for it";
-export const BROKEN_LOG = "an event is missing, repeated, changed or removed. The output says which";
 const OTHER_LIMIT = "the file is genuine, but it leaves something open. The output says what";
 const FORMER_KEY = "only a former key of the service vouches for this. To confirm it,";
 
@@ -14,7 +13,8 @@ export function whyLimited(verdict: Valid, acceptedRecoveries?: readonly string[
   if (verdict.kind === "receipt" && verdict.facts.standing === "former") return `${FORMER_KEY} ${howToConfirm()}`;
   if (verdict.kind !== "proof" && verdict.kind !== "audit-file" && verdict.kind !== "state-file") return OTHER_LIMIT;
   const { facts, level } = verdict;
-  if (verdict.kind !== "proof" && isBroken(verdict.facts)) return BROKEN_LOG;
+  const ofRows = verdict.kind === "proof" ? undefined : lackOfRows(verdict.facts);
+  if (ofRows !== undefined) return `the file is genuine, but ${ofRows}`;
   const { slowest, delayMsMax = 0, unstamped = 0 } = verdict.dated ?? {};
   if (slowest !== undefined && slowest.delayMs > delayMsMax)
     return "the time stamp came later than --timestamp-within allows, so it proves little";
@@ -37,6 +37,13 @@ export function whyLimited(verdict: Valid, acceptedRecoveries?: readonly string[
   if (verdict.kind === "audit-file" && verdict.facts.hasOtherLogsOnly)
     return "nothing signs the name of an audit log without events. Say which one you want with `sealane verify --log`";
   return OTHER_LIMIT;
+}
+
+/** @returns undefined unless the file's events, or the start of its ledger, limit it. */
+export function lackOfRows(facts: AuditFacts | StateFacts): string | undefined {
+  if (isBroken(facts)) return "an event is missing, repeated, changed or removed. The output says which";
+  // The start of the ledger does not limit the file of an audit log.
+  return !("events" in facts) && isBeforeLedger(facts) ? "it is about a time before the ledger began" : undefined;
 }
 
 /** @returns undefined if all recoveries of the file are accepted. */

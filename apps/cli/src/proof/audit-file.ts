@@ -2,11 +2,10 @@
 import type { ExportPage } from "@sealane/client/proofs";
 import { type FileSource, fileParts } from "@sealane/client/report/internal";
 import type { AuditFacts, StateFacts, Valid } from "@sealane/verify";
-import { isBroken } from "@sealane/verify/internal";
 import { type Description, visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import type { SubjectFlags } from "../commands/subject.js";
-import { BROKEN_LOG, lostInRecovery } from "../evidence/limits.js";
+import { lackOfRows, lostInRecovery } from "../evidence/limits.js";
 import { type Io, signalExitCode } from "../io.js";
 import { type NewFile, requireFree, writeNewFile } from "./new-file.js";
 import { progress } from "./progress.js";
@@ -65,8 +64,8 @@ export async function writeAuditFile<Facts extends AuditFacts | StateFacts>(
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
   const lines = flags.json === true ? [json] : [...descriptionLines(description), `written to ${out}`];
   await io.printLine(lines.map(visibleText).join("\n"));
-  const why = lostInRecovery(facts, acceptedRecoveries) ?? "it cannot show that it is complete";
-  if (!isWhole) throw new CliError(`the file is written, but ${isBroken(facts) ? BROKEN_LOG : why}`);
+  const why = lackOfRows(facts) ?? lostInRecovery(facts, acceptedRecoveries) ?? "it cannot show that it is complete";
+  if (!isWhole) throw new CliError(`the file is written, but ${why}`);
   if (callers && facts.prefix.length > 0)
     throw new CliError(
       "the file is written without roles, because it has a prefix and --callers would show all users. " +

@@ -23,8 +23,8 @@ interface LogWords {
 /** @param prefix - As a headline shows it. */
 export function logWords(facts: ExportFacts | StateFacts, prefix: string): LogWords {
   const { began, numbering } = facts;
-  const [since, until] = "until" in facts ? [facts.since, facts.until] : [0, facts.at + 1];
-  const isBefore = began !== undefined && until <= began;
+  const since = "since" in facts ? facts.since : 0;
+  const isBefore = isBeforeLedger(facts);
   const parts = numbering === undefined ? [] : numberParts(numbering, facts);
   if (isUnusedPrefix(facts)) parts.push(limit("No key had this prefix when the file was made. Check its spelling."));
   // A period from 1970 on asks for all that the ledger has.
@@ -34,6 +34,10 @@ export function logWords(facts: ExportFacts | StateFacts, prefix: string): LogWo
   if (isBroken(facts)) state = numbering?.faults[0]?.type === "missing" ? "is not complete" : "has irregular events";
   const fields = began === undefined ? [] : [field("Ledger began", iso(began))];
   return { count: countOf(facts, prefix), state, fields: [...fields, ...rangeFields(numbering)], parts };
+}
+
+export function isBeforeLedger(facts: ExportFacts | StateFacts): boolean {
+  return ("until" in facts ? facts.until : facts.at + 1) <= (facts.began ?? 0);
 }
 
 /** A misspelled prefix gives a true file without any change. */
