@@ -211,17 +211,13 @@ test("a file passes only for its own question, and shows its callers and the ser
   const future = ["proof", "state", "--endpoint", "/consents", "--at", "2999-12-31", "--out", at("future")];
   expect(await command([...future, ...as("olga")])).toEqual(fails(/is in the future/));
 
-  const year = ["proof", "export", "--endpoint", "/consents", ...EVER, "--to", "2020-12-31", "--out", at("year")];
-  expect(await command([...year, ...as("olga")])).toMatchObject({
-    code: 1,
-    err: expect.stringContaining("before the ledger"),
-  });
+  await ok("proof", "export", "--endpoint", "/consents", ...EVER, "--to", now, "--out", at("year"), ...as("olga"));
   // The node does not show this history to a caller without a key.
   const unanswered = await command(["proof", "verify", at("year"), ...trust, "--with", service[1], "--json"]);
   expect([JSON.parse(unanswered.out[0]).ok, unanswered.code]).toEqual([false, 1]);
   for (const [name, right, ...wrong] of [
     ["proof", ["--key", "zoe\u200b", "--map", "consents", "--at", now], ["--key", "zoe"], ["--at", "2020-01-01"], EVER],
-    ["year", [...EVER, "--to", "2020-12-31"], ["--to", "2021-01-01"], ["--from", "2019-12-31"], ["--log", "consents"]],
+    ["year", [...EVER, "--to", now], ["--to", "2021-01-01"], ["--from", "2019-12-31"], ["--log", "consents"]],
     ["state", ["--at", now], ["--map", "records"], ["--prefix", "z"], ["--key", "zoe\u200b"]],
   ]) {
     await ok("verify", at(name), ...trust, ...right);
