@@ -138,7 +138,7 @@ test("a folder opens on its newest events, which stay whole on a phone and on a 
   await page.getByLabel("Log").fill("acme");
   await page.getByLabel("Before").fill("2025-12-01T00:00");
   await Promise.all([page.waitForEvent("download"), click("Get a report of all events")]);
-  await see("The period is complete: 12 events in 2 logs, without a gap, and 1 other change");
+  await see("The period is complete: events 1 to 13, without a gap");
   await look("report");
   await click("Search");
   await page.getByText("The period is complete").waitFor({ state: "detached" });
