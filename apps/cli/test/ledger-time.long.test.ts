@@ -53,16 +53,18 @@ test("a ledger whose time is ahead is reported, until a restore cuts the late en
   expect(await node.shown("/metrics")).toMatch(/^sealane_ledger_time_ahead_seconds 315\d{5}/m);
   expect((await command(["status", ...node.service])).err).toMatch(AHEAD);
   expect((await command(["get", "a", "--at", "now", ...node.service])).err).toMatch(AHEAD);
-  const exporting = (name: string) =>
-    command(["proof", "export", "--from", "2020-01-01", "--out", at(name), ...node.service]);
+  const exporting = (name: string, ...more: string[]) =>
+    command(["proof", "export", "--from", "2020-01-01", "--out", at(name), ...more, ...node.service]);
   const doubt = "may not be complete: 1 change, but the ledger's time is ahead";
   expect(await exporting("late.html")).toMatchObject({
     code: 1,
     out: expect.arrayContaining([expect.stringContaining(doubt)]),
   });
+  expect(await exporting("part.html", "--prefix", "a")).toMatchObject({ code: 1 });
   // Only the reader's clock can refute a file that a wrong clock has signed.
   const files = [
     [at("late.html"), "the service's clock said"],
+    [at("part.html"), "the service's clock said"],
     [at("early.json"), "your clock says"],
   ] as const;
   for (const [file, words] of files) {

@@ -104,7 +104,7 @@ test("records that look like events do not pass as events", async () => {
   expect([result, table.name, table.rows[0][2][1].mark]).toEqual(["proven", "Changes", "no event"]);
   expect(title).toContain('3 changes of keys with the prefix "beta/", including 3 records that look like events but');
   expect(python.title).toContain("records that look like events but are none");
-  // Neither a record that was removed before the event came, nor one with another mark, is an event.
+  // A record that was removed before the event came is no event, nor is one with another mark.
   const [early, other] = [keyOf("c/", 1), keyOf("c/", 1, "3fa94c1e")];
   const ledger = acme().write({ records: { [early]: "1" } });
   ledger.write({ records: { [early]: null } }).log("c/", 1, 1);

@@ -1,7 +1,7 @@
 /**
  * Makes proofs and exports from the files of a ledger, when no service is left
- * (docs/spec/proofs.md §5.4). It verifies the whole ledger first, and keeps only a few numbers, also
- * for each log of an export.
+ * (docs/spec/proofs.md §5.4). It verifies the whole ledger first, and keeps only a few numbers,
+ * also for each log of an export.
  */
 
 import type { CryptoSuite } from "@sealane/crypto";

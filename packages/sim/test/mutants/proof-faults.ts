@@ -62,7 +62,7 @@ export const PROOF_FAULTS: readonly Fault[] = [
     "newest salts",
     "a proof takes its salts from the newest ledger secret",
     "ledger/src/prove/page-maker",
-    "keysFor(suite, txId.seqno)",
-    "keysFor(suite, secrets.lastFrom)",
+    "commitment = secrets.keysFor(suite, entry.seqno)",
+    "commitment = secrets.keysFor(suite, secrets.lastFrom)",
   ),
 ];

@@ -33,7 +33,7 @@ const progress = find("#progress", HTMLProgressElement);
 const files: { certificate?: readonly File[]; policy?: readonly File[] | undefined } = {};
 /** What the maker of the file calls it and themselves. */
 let stated: { readonly title?: string | undefined; readonly issuer?: string | undefined } = {};
-/** These count the checks and the passes through the file, so that a newer one ends an older one. */
+/** These count the checks and the passes through the file, so that a new one ends an old one. */
 let checks = 0;
 let passes = 0;
 /** The newest pass, if it uses the certificate that the file carries. */
