@@ -53,7 +53,11 @@ async function writeLog(folder) {
   for (let index = 0; index < 54; index += 1) {
     now = START_MS + index * STEP_MS;
     const as = index % 10 === 3 ? "ada" : ["grace@example.org", "adam"][index % 2];
-    await ledger.append(EVENTS[index % 3], { as, prefix: index % 4 === 3 ? "acme/" : undefined });
+    await ledger.append(EVENTS[index % 3], {
+      as,
+      tags: [`invoice:${index % 20}`],
+      ...(index % 4 === 3 && { prefix: "acme/" }),
+    });
   }
   await ledger.put(`acme-2025-11-03T08:00:00.000Z-${UUID}`, EVENTS[0]);
   await ledger.close();
@@ -132,6 +136,10 @@ test("a folder opens on its newest events, which stay whole on a phone and on a 
     .poll(async () => (await keys()).slice(50))
     .toEqual(["acme/0000000001", "0000000003", "0000000002", "0000000001"]);
 
+  await page.getByLabel("Tag").fill("invoice:19");
+  await page.keyboard.press("Enter");
+  await expect.poll(keys).toEqual(["acme/0000000010", "acme/0000000005"]);
+  await page.getByLabel("Tag").fill("");
   await page.getByLabel("Caller").fill("ada");
   await page.keyboard.press("Enter");
   await expect.poll(() => texts(".who")).toEqual(Array(6).fill("ada unverified"));

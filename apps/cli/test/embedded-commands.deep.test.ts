@@ -24,7 +24,7 @@ test("`events` finds a caller's events in a period, and prints their text as tex
   let now = Date.UTC(2025, 10, 29, 23);
   const ledger = await open(at("ledger"), { clock: () => now });
   for (const as of ["ada", "ada", "adam", "ada"]) {
-    await ledger.append({ id: 2n ** 63n, note: "\u009b2J" }, { as, prefix: "acme/" });
+    await ledger.append({ id: 2n ** 63n, note: "\u009b2J" }, { as, prefix: "acme/", tags: [`for:${as}`] });
     now += 10 * 3_600_000;
   }
   await ledger.close();
@@ -33,6 +33,8 @@ test("`events` finds a caller's events in a period, and prints their text as tex
     'acme/0000000002  2025-11-30T09:00:00.000Z  by "ada" (unverified)  {"id":9223372036854775808,"note":"\\u009b2J"}',
   );
   expect(JSON.parse(await events(0, "--prefix acme/ --newest-first --limit 1 --json")).key).toBe("acme/0000000004");
+  expect(JSON.parse(await events(0, "--tag for:adam --json")).key).toBe("acme/0000000003");
+  expect(await events(2, "--tag for:adam --tag for:ada")).toContain("only once");
   expect(await events(0, "--caller grace")).toContain("no such event");
   expect(await events(1, "--prefix acme")).toContain("must end with a slash");
   expect(await events(2, "--from 2025-12-01 --to 2025-11-01")).toContain("before --to");

@@ -77,8 +77,7 @@ export async function* eventsOf(
     const path = withQuery("/events", { ...asked, after, limit: `${Math.min(left, most)}` });
     const page = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
     const { events, next, restores = [] } = page;
-    if (page.isUnknownLog && !isLogKnown)
-      warnOnce(`no event has ever had the prefix ${JSON.stringify(prefix)}. \`log\` makes the prefix from a name`);
+    if (page.isUnknownLog && !isLogKnown) warnOfUnknownLog(prefix);
     const keys = events.map(({ key }) => key);
     requireWithin(prefix, keys);
     const passTo = (at: number): void => {
@@ -111,6 +110,12 @@ async function appendedValue(
       throw error;
   }
   return undefined;
+}
+
+function warnOfUnknownLog(prefix = ""): void {
+  const ofHandle = `${encodeURIComponent(prefix.slice(0, -1))}/`;
+  const hint = ofHandle === prefix || prefix.includes("%") ? "" : `. \`log\` turns that name into "${ofHandle}"`;
+  warnOnce(`no event has ever had the prefix ${JSON.stringify(prefix)}${hint}`);
 }
 
 function warnOfRestore({ from, to }: { readonly from: string; readonly to: string }): void {

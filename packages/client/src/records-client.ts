@@ -51,7 +51,10 @@ export interface RecordsClient<Input = unknown, Output = Input> extends ProvingC
     readonly prefix: string;
     append(value: Input, options?: Omit<AppendOptions, "prefix">): ReturnType<RecordsClient["append"]>;
     events(options?: Omit<EventsOptions, "prefix">): AsyncGenerator<AppendedEvent<Stored<Output>>, void, undefined>;
-    report(options?: Omit<ReportOptions, "prefix" | "endpoint" | "callers" | "as">): ReturnType<Reporting["report"]>;
+    // A program that exports a handle could not name the type `ReportStream` in its declarations.
+    report(
+      options?: Omit<ReportOptions, "prefix" | "endpoint" | "callers" | "as">,
+    ): Promise<ReadableStream<Uint8Array> & AsyncIterable<Uint8Array>>;
     proof(key: string, options?: Omit<ProofRequest, "callers">): ReturnType<ProvingClient["proof"]>;
   };
   put(key: string, value: Input, options?: PutOptions): Promise<PutAnswer>;

@@ -22,7 +22,7 @@ export function addEvents(program: Command, io: Io): void {
     example: "events --caller ada --newest-first --limit 50 --data-dir ledger",
   })
     .option("--caller <name>", "only the events of this caller")
-    .option("--tag <text>", "only the events with this tag, such as invoice:17")
+    .option("--tag <text>", "only the events with this tag, such as invoice:17", oneTag)
     .option("--prefix <text>", "only this log, such as acme/")
     .option("--from <time>", "the first day, such as 2025-01-01, or the time at which the period begins", since)
     .option("--to <time>", "the last day, or the time before which the period ends", until)
@@ -57,6 +57,12 @@ export function addEvents(program: Command, io: Io): void {
       if (isEmpty) io.warnLine("sealane: there is no such event. `sealane list` shows all other records too.");
     });
   });
+}
+
+/** A second one would look like a further condition. */
+function oneTag(tag: string, earlier: string | undefined): string {
+  if (earlier !== undefined) throw usageError("give --tag only once");
+  return tag;
 }
 
 function lineOf({ key, time, caller, isProgramsWord, isChanged, value }: AppendedEvent): string {

@@ -116,10 +116,17 @@ export function Events() {
           ),
         )}
       </ol>
-      <ListEnd of={events} empty="No event fits." further="Show older events" />
+      <ListEnd of={events} empty={`No event fits.${hintFor(prefix)}`} further="Show older events" />
       {subject && <History name={undefined} subject={subject} onClose={() => changeView({ key: undefined })} />}
     </div>
   );
+}
+
+/** `ledger.log` encodes a name, and people type it as they know it. */
+function hintFor(prefix = ""): string {
+  const name = prefix.slice(0, -1);
+  const isPlain = /%|\p{Cs}/u.test(name) || encodeURIComponent(name) === name;
+  return isPlain ? "" : ` If your program gives this name to ledger.log, type ${encodeURIComponent(name)}.`;
 }
 
 /** People may leave out the slash. Without it, the report of `shop-1` would also have `shop-10`. */
