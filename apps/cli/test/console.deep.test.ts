@@ -319,7 +319,7 @@ test("a service gets the section Events with its first event", async () => {
   expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
   await press(page, page.getByRole("button", { name: "Filter or report" }));
   await press(page, page.getByRole("button", { name: "Get a report" }));
-  await page.getByText("The period is complete: 1 change").waitFor();
+  await page.getByText("The period is complete: event 1, without a gap").waitFor();
 });
 
 test("a late or missing backup and the files of another service do not count as healthy", async () => {
@@ -400,8 +400,8 @@ test("a folder's report has its time stamps, and a client without `report` gets 
     check("stamped.html", {}, "--timestamp-ca", at("tsa/root.pem")),
     check("plain.html", { report: undefined, events: undefined }),
   ]);
-  expect(stamped).toMatch(/1 change.*with time stamps/);
-  expect(plain).toContain("The period is complete: 1 change");
+  expect(stamped).toMatch(/event 1, without a gap.*with time stamps/);
+  expect(plain).toContain("The period is complete: event 1, without a gap");
 });
 
 /** Moves the focus there with the Tab key. */
