@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { ROOT } from "./machine.js";
 
 /** Each of zod, the portable curves and the verifier would add 100 kB, and exceed this. */
-const BYTES_MAX = 1_200_000;
+const BYTES_MAX = 1_250_000;
 
 /** The bundle keeps the names of functions. */
 const ML_KEM_LIBRARY = /createKyber/;

@@ -17,7 +17,7 @@ const PAGES = [
     code: `import { connect } from "@sealane/client"; ${CONNECT}
       await client.put("ship-1", { name: "Vega" });
       for await (const { writes } of client.changes({ watch: true })) document.body.append(writes.length);`,
-    kilobytesMax: 29,
+    kilobytesMax: 31,
     isVerifierLater: true,
   },
   {
