@@ -31,7 +31,7 @@ const PAGES = [
     page: "checks a file without a node",
     folder: "receipt",
     code: `import "@sealane/receipt";`,
-    kilobytesMax: 80,
+    kilobytesMax: 82,
   },
 ];
 

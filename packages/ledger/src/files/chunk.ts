@@ -240,10 +240,10 @@ export class Chunk {
   }
 
   /** Returns the offsets of entries `from` to `to`, encoded as in the positions table. */
-  async positions(from: number, to: number): Promise<Uint8Array> {
+  async positions(from: number, to: number, file?: DiskFile): Promise<Uint8Array> {
     const count = to - from + 1;
     if (this.#positions !== undefined) return this.#positions.encode(from - this.first, count);
-    const table = await this.#read(this.#end + (from - this.first) * POSITION_BYTES, count * POSITION_BYTES);
+    const table = await this.#read(this.#end + (from - this.first) * POSITION_BYTES, count * POSITION_BYTES, file);
     if (table.length !== count * POSITION_BYTES)
       throw new LedgerError("corrupt", `the positions table of ${this.#name} is too short`);
     return table;
@@ -254,12 +254,16 @@ export class Chunk {
    * one. They must have been written.
    * @throws {LedgerError} `corrupt` when the positions table is invalid.
    */
-  async read(from: number, to: number, bytesMax: number): Promise<Uint8Array[]> {
-    if (this.#end === UNMEASURED) this.#end = await this.#measure();
+  read(from: number, to: number, bytesMax: number): Promise<Uint8Array[]> {
+    return withFile(this.#context.disk, this.path, (file) => this.#entriesIn(file, from, to, bytesMax));
+  }
+
+  async #entriesIn(file: DiskFile, from: number, to: number, bytesMax: number): Promise<Uint8Array[]> {
+    if (this.#end === UNMEASURED) this.#end = await this.#measure(file);
     const last = Math.min(to, this.#last, from + READ_ENTRIES_MAX - 1);
     const next = Math.min(last + 1, this.#last);
     const end = this.#end;
-    const table = Positions.decode(await this.positions(from, next));
+    const table = Positions.decode(await this.positions(from, next, file));
     // An entry ends where the next one starts. The last one of the chunk ends at `end`.
     const offsetOf = (seqno: number) => (seqno > next ? end : table.at(seqno - from));
     const start = offsetOf(from);
@@ -269,7 +273,7 @@ export class Chunk {
     if (start < CHUNK_HEADER_BYTES || stop <= start || stop > end) {
       throw new LedgerError("corrupt", `the positions table of ${this.#name} is invalid near entry ${from}`);
     }
-    const bytes = await this.#read(start, stop - start);
+    const bytes = await file.read(start, stop - start);
     const entries: Uint8Array[] = [];
     for (let seqno = from; seqno <= kept; seqno++) {
       entries.push(bytes.subarray(offsetOf(seqno) - start, offsetOf(seqno + 1) - start));
@@ -277,17 +281,16 @@ export class Chunk {
     return entries;
   }
 
-  #measure(): Promise<number> {
-    const name = { name: this.#name, first: this.first, last: this.#last };
-    return withFile(this.#context.disk, this.path, async (file) => {
-      const tableOffset = await tableOffsetOf(file);
-      lastInFinished(name, tableOffset, await file.size());
-      return tableOffset;
-    });
+  async #measure(file: DiskFile): Promise<number> {
+    const tableOffset = await tableOffsetOf(file);
+    lastInFinished({ name: this.#name, first: this.first, last: this.#last }, tableOffset, await file.size());
+    return tableOffset;
   }
 
-  #read(position: number, length: number): Promise<Uint8Array> {
-    return withFile(this.#context.disk, this.path, (file) => file.read(position, length));
+  #read(position: number, length: number, opened?: DiskFile): Promise<Uint8Array> {
+    return (
+      opened?.read(position, length) ?? withFile(this.#context.disk, this.path, (file) => file.read(position, length))
+    );
   }
 
   async #write(parts: readonly Uint8Array[], position: number): Promise<void> {
@@ -321,7 +324,7 @@ export function lastInFinished(name: Omit<ChunkName, "committed">, tableOffset: 
 const PIECE_BYTES = 1024 * 1024;
 
 /** The most offsets to read at a time. */
-const READ_ENTRIES_MAX = 16_384;
+export const READ_ENTRIES_MAX = 16_384;
 
 /** Joins two parts of the same memory if they are adjacent. */
 function join(a: Uint8Array, b: Uint8Array): Uint8Array | undefined {

@@ -16,7 +16,7 @@ import type { LedgerStorage, StorageStats, StoredEntry } from "../chunks/ledger-
 import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
 import { FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE, IV_OFFSET, POSITION_BYTES } from "../limits.js";
-import { Chunk, type ChunkContext } from "./chunk.js";
+import { Chunk, type ChunkContext, READ_ENTRIES_MAX } from "./chunk.js";
 import { storageError, withFile } from "./disk.js";
 import { TailCache } from "./tail-cache.js";
 
@@ -417,6 +417,7 @@ export class FileLedger implements LedgerStorage {
     for (let next = from; next <= to && (entries.length === 0 || bytes < bytesMax); ) {
       const chunk = this.#chunkOf(next);
       if (chunk === undefined) throw new LedgerError("not-found", `the ledger has no entry ${next}`);
+      const last = Math.min(to, chunk.last, next + READ_ENTRIES_MAX - 1);
       for (const entry of await chunk.read(next, to, bytesMax - bytes)) {
         if (entries.length > 0 && bytes + entry.length > bytesMax) return entries;
         checkEntry(entry, next, chunk.name);
@@ -424,6 +425,7 @@ export class FileLedger implements LedgerStorage {
         bytes += entry.length;
         next++;
       }
+      if (next <= last) break; // The next entry does not fit.
     }
     return entries;
   }

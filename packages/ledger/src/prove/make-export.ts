@@ -124,7 +124,8 @@ function* fill(page: PageMaker, question: ExportQuestion, start: ExportPosition)
     if (at > lastChange) break;
     shortSteps = at - from < SHORT_STEP ? shortSteps + 1 : 0;
     const isDense = skip === undefined || shortSteps > SHORT_STEP;
-    const entry = (yield isDense ? { type: "entry", at, ahead: true } : { type: "entry", at }) ?? notHeld(at);
+    // The proof needs the next signature, and in a folder that is most often the next entry.
+    const entry = (yield { type: "entry", at, ...(isDense ? { ahead: true } : { towards: at + 1 }) }) ?? notHeld(at);
     page.handleEntry(entry);
     room.countScanned(entry);
     const stamped = readStamp(entry);

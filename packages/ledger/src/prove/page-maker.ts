@@ -64,7 +64,7 @@ export interface WantedEntry {
   readonly at: number;
   /** The following entries will be wanted too. */
   readonly ahead?: true;
-  /** The entries down to this earlier one will be wanted too. */
+  /** The entries up to this later one, or down to this earlier one, will be wanted too. */
   readonly towards?: number;
 }
 

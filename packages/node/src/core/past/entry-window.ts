@@ -4,6 +4,7 @@ import type { EntryRange } from "../log/entry-reads.js";
 
 /** The size of one read from files. */
 const READ_BYTES_MAX = 256 * 1024;
+const PROBE_BYTES_MAX = 96 * 1024;
 /** A search that goes forwards begins with a short read. Each further one is longer. */
 const AHEAD_MIN = 128;
 const AHEAD_MAX = 4_096;
@@ -23,13 +24,20 @@ export class EntryWindow {
     return this.#entries[at - this.#first];
   }
 
-  /** @param towards - The entries from `at` to this earlier or later one are wanted too. */
-  rangeFor(at: number, towards: number): EntryRange {
+  /**
+   * @param towards - The entries from `at` to this earlier or later one are wanted too.
+   * @param isProbe - Only the next signature is wanted, which is most often near.
+   */
+  rangeFor(at: number, towards: number, isProbe = false): EntryRange {
     const continues = at === this.#first + this.#entries.length;
     this.#ahead = continues ? Math.min(AHEAD_MAX, 4 * this.#ahead) : AHEAD_MIN;
     const from = Math.min(at, Math.max(towards, at - this.#behind + 1));
     const through = Math.max(at, Math.min(towards, at + this.#ahead - 1));
-    return { from: seqno(from), through: seqno(through), bytesMax: READ_BYTES_MAX };
+    return {
+      from: seqno(from),
+      through: seqno(through),
+      bytesMax: isProbe && !continues ? PROBE_BYTES_MAX : READ_BYTES_MAX,
+    };
   }
 
   /** @returns false if the host cannot read the entry `at`. */

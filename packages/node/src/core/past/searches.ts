@@ -316,7 +316,7 @@ export class Searches {
   }
 
   #read(running: Running, at: number, towards: number, checked?: Checked): void {
-    const range = running.window.rangeFor(at, towards);
+    const range = running.window.rangeFor(at, towards, running.wanted?.type === "signature");
     running.read = "open";
     this.#reads += 1;
     const done = (entries: readonly Uint8Array[], _nowMs: number, why: string): void => {
