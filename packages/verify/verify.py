@@ -59,7 +59,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "abc4aa83ed4cca3281b6d3dec3364a00180728019986a390b8626eb732f92199",  # this release
+    "2006dcf794394644180349c63415a4a00266e28b6c50ebac94c5ad5cd3e94dd3",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -898,7 +898,7 @@ class Numbers:
 
     def __init__(self):
         self.logs, self.faults, self.gaps, self.is_marked = {}, [], 0, True
-        self.counts = {"events": 0, "faultCount": 0, "lookalikes": 0, "unfollowed": 0}
+        self.counts = {"events": 0, "faultCount": 0, "lookalikes": 0, "unfollowed": 0, "afterRestore": 0}
 
     def add(self, page, rows):
         self.is_marked = self.is_marked and page.version == 4
@@ -918,6 +918,7 @@ class Numbers:
                     self.blame("changed", log, index)
                 if mark != "changed" or hasattr(page, "at"):  # A state does not show the first value.
                     self.follow(log, index)
+                    self.counts["afterRestore"] += bool(found[3])
 
     def blame(self, kind, log, index):
         self.counts["faultCount"] += 1
@@ -2177,7 +2178,7 @@ def events_text(facts):
         several = f"{numbering['events']:,} events in {numbering['logs']:,} logs"
         words = f", and has {range_text(numbering['ranges'][0], 'event') if numbering['logs'] == 1 else several}"
         words += ", without a gap"
-    return words + (", and has records that look like events but are none" if numbering["lookalikes"] else "")
+    return words + (", and has records that only look like events" if numbering["lookalikes"] else "")
 
 
 def has_unused_prefix(facts):
@@ -2245,6 +2246,9 @@ def notes_of(facts, policy):
         signer = "the key that signed this file" if facts.standing == "current" else "a former key of the service"
         who = f"Only {signer} states" if facts.service else "Nobody has signed"
         notes.append(f"{who} which keys are events, and which of them were changed.")
+        if numbering["afterRestore"]:
+            notes.append("A key that ends with a hyphen and eight characters was appended after a restore. "
+                         "An earlier report may have its number too, for an event that the restore has lost.")
     elif numbering:
         notes.append("Some keys look like events. This file has an earlier format, and does not say if they are.")
     notes += faults_of(facts, False)

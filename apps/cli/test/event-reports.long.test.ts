@@ -38,6 +38,7 @@ test("after a restore has lost an event, each kind of report has no gap and no r
   const acceptedRecoveries = [`${txId.view}.${txId.seqno}@${new Date(to).toISOString()}`];
   expect((await verify(file, { serviceCertificate, acceptedRecoveries })).result).toBe("proven");
 
+  expect(facts.numbering.afterRestore).toBeGreaterThan(0);
   const made = async (...words: string[]) => {
     const { out: lines } = await command(["proof", ...words, "--prefix", "acme/", "--out", out, "--force", "--json"]);
     return JSON.parse(lines[0]);
@@ -65,11 +66,13 @@ test("a report names its zone, and its maker hears of a misspelled prefix", asyn
   const { serviceCertificate: carried } = ledger;
   const file = await text(await ledger.report({ prefix: "beta/", timeZone: "Asia/Kolkata" }));
   expect([file.includes('"timeZone":"Asia/Kolkata"'), heard]).toEqual([true, []]);
-  expect((await decide(file, { carried })).claim).toContain("3 records that look like events but are none");
+  expect((await decide(file, { carried })).claim).toContain("3 that only look like events");
   for (const timeZone of ["Berlin", "", 1])
     await expect(ledger.report({ timeZone })).rejects.toMatchObject({ code: "malformed" });
   await text(await ledger.report({ prefix: "Müller/", record: true }));
-  expect(heard).toEqual([expect.stringContaining('"Müller/", which no key has')]);
+  expect(heard).toEqual([
+    expect.stringContaining('"Müller/", which no key has. `log` turns that name into "M%C3%BCller/"'),
+  ]);
   await ledger.close();
 
   const out = `${folder}.html`;

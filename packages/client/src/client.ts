@@ -40,7 +40,7 @@ import type { Platform } from "./carriers/platform.js";
 import { Sessions } from "./carriers/sessions.js";
 import { type Clock, systemClock, systemRandom } from "./clock.js";
 import { ClientError, malformed } from "./errors.js";
-import { appendParts, eventsOf, explainNoEvents, keyAppendedIn } from "./events.js";
+import { appendParts, appendResult, eventsOf, explainNoEvents, keyAppendedIn } from "./events.js";
 import type { ProofRequest, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
 import { Exchange } from "./exchange.js";
 import {
@@ -218,8 +218,7 @@ export class ServiceClient implements RecordsClient {
       rebuild: options.headers === undefined ? rebuild : undefined,
     });
     const written = this.#writes.run(when(this.#textOf(value, "event"), writeOf), deadline);
-    const { key, txId, unchanged } = await written.catch(explainNoEvents);
-    return unchanged ? { key, txId, unchanged } : { key, txId };
+    return written.then(appendResult, explainNoEvents);
   }
 
   events(options: EventsOptions = {}): AsyncGenerator<AppendedEvent, void, undefined> {

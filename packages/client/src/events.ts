@@ -1,11 +1,11 @@
 /** The questions behind `append` and `events`. */
 import { fieldsOf, parseTxId } from "@sealane/wire";
-import { EVENTS_PAGE_MAX, isDate, type parseEventsPage } from "@sealane/wire/internal";
+import { EVENTS_PAGE_MAX, isDate, type parseAppendAnswer, type parseEventsPage } from "@sealane/wire/internal";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";
 import { ANY, FLAG, type Known, OF_A_CALL, refuseUnknown, warnOnce } from "./known-options.js";
-import { requireWithin, warnOfEmptyPrefix } from "./prefix.js";
+import { requireWithin, spellingAdvice, warnOfEmptyPrefix } from "./prefix.js";
 import type { AppendedEvent, AppendOptions, EventsOptions } from "./records-client.js";
 import { withQuery } from "./requests.js";
 import { throwIfAborted } from "./waits.js";
@@ -39,6 +39,15 @@ export function appendParts(options: AppendOptions): { readonly path: string; re
     );
   const members = JSON.stringify({ tags: tags.length === 0 ? undefined : tags, id }).slice(1, -1);
   return { path: withQuery("/events", { prefix }), members: members && `,${members}` };
+}
+
+export function appendResult({ key, txId, unchanged, hasOtherValue }: ReturnType<typeof parseAppendAnswer>) {
+  // A value may have a new salt each time. But the id of an invoice is no id of an event.
+  if (hasOtherValue)
+    warnOnce(
+      'append has not stored a value, because an event with another value has its "id". Give each event its own',
+    );
+  return unchanged ? { key, txId, unchanged } : { key, txId };
 }
 
 /** Finds the key of an append whose answer was lost. The append was alone in its entry. */
@@ -77,7 +86,8 @@ export async function* eventsOf(
     const path = withQuery("/events", { ...asked, after, limit: `${Math.min(left, most)}` });
     const page = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
     const { events, next, restores = [] } = page;
-    if (page.isUnknownLog && !isLogKnown) warnOfUnknownLog(prefix);
+    if (page.isUnknownLog && !isLogKnown)
+      warnOnce(`no event has ever had the prefix ${JSON.stringify(prefix)}. ${spellingAdvice(prefix)}`);
     const keys = events.map(({ key }) => key);
     requireWithin(prefix, keys);
     const passTo = (at: number): void => {
@@ -110,12 +120,6 @@ async function appendedValue(
       throw error;
   }
   return undefined;
-}
-
-function warnOfUnknownLog(prefix = ""): void {
-  const ofHandle = `${encodeURIComponent(prefix.slice(0, -1))}/`;
-  const hint = ofHandle === prefix || prefix.includes("%") ? "" : `. \`log\` turns that name into "${ofHandle}"`;
-  warnOnce(`no event has ever had the prefix ${JSON.stringify(prefix)}${hint}`);
 }
 
 function warnOfRestore({ from, to }: { readonly from: string; readonly to: string }): void {

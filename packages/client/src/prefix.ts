@@ -16,6 +16,13 @@ export function warnOfEmptyPrefix(call: string, options: Prefixed): void {
   if (isEmpty) warnOnce(`${call} has got an empty "prefix", which stands for all keys. If you mean that, leave it out`);
 }
 
+/** For a prefix that nothing has. People type the name of a log as they know it. */
+export function spellingAdvice(prefix = ""): string {
+  const isName = prefix.endsWith("/") && !/%|\p{Cs}/u.test(prefix);
+  const ofHandle = isName ? `${encodeURIComponent(prefix.slice(0, -1))}/` : prefix;
+  return ofHandle === prefix ? "Check its spelling" : `\`log\` turns that name into "${ofHandle}"`;
+}
+
 /**
  * An application can have an endpoint of its own at the path of the records, which ignores the
  * prefix. Call this for each page, before the caller gets any of it.

@@ -88,8 +88,8 @@ export interface AppendOptions extends CallOptions {
    */
   readonly tags?: readonly string[] | undefined;
   /**
-   * If the log has an event with this id, the call stores nothing and returns that event, whatever
-   * its value is. An id lasts as long as the ledger. A tag and an id have 1 to 256 characters.
+   * If the log has an event with this id, the call stores nothing and returns that event. It warns
+   * if the values differ. An id lasts as long as the ledger, and has 1 to 256 characters.
    */
   readonly id?: string | undefined;
   /**

@@ -32,6 +32,7 @@ export class WritePath {
   readonly open: OpenWrites | undefined;
   readonly #writer: Writer;
   readonly #exchange: Exchange;
+  readonly #clock: Clock;
   readonly #order: WriteOrder;
   readonly #appends: AppendLine;
   readonly #gatherer: Gatherer | undefined;
@@ -43,6 +44,7 @@ export class WritePath {
   constructor(options: ConnectOptions, platform: Platform, { writer, exchange, clock }: WriteParts) {
     this.#writer = writer;
     this.#exchange = exchange;
+    this.#clock = clock;
     this.#headers = options.headers;
     this.#order = new WriteOrder(writer, exchange, clock);
     this.open = platform.folder && new OpenWrites();
@@ -94,14 +96,16 @@ export class WritePath {
   async #afterSchemas<T>(write: Soon<Write<T>>, given: Deadline): Promise<T> {
     const deadline = this.#withHeaders(given);
     const before = this.#line;
+    // Otherwise it would be sent when the write before it has timed out, and end in doubt.
+    const lastSendMs = deadline.atMs - (deadline.atMs - this.#clock.nowMs()) / 10;
     const due = new Chance<true>(deadline);
     const waited = this.#waitFor(due);
     void Promise.allSettled([write, before]).then(() => due.resolve(true));
     const begun = waited.then(async (isInTime) => {
-      if (isInTime) return { answer: this.#send(await write, deadline) };
-      throw new ClientError("timeout", "the schema has not answered in time, so nothing was written", {
-        retryable: true,
-      });
+      if (isInTime && this.#clock.nowMs() < lastSendMs) return { answer: this.#send(await write, deadline) };
+      const what = before === undefined ? "" : " for this write or an earlier one";
+      const message = `the schema has not answered in time${what}, so nothing was written`;
+      throw new ClientError("timeout", message, { retryable: true });
     });
     const line: Promise<void> = Promise.allSettled([begun, before]).then(() => {
       if (this.#line === line) this.#line = undefined;

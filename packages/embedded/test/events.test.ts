@@ -146,7 +146,7 @@ test("an application without the endpoints of records says why it cannot append"
 });
 
 test.each([false, true])("an id gives the first event, also after ten years (gather: %s)", async (gather) => {
-  const folder = await newFolder();
+  const [folder, heard] = [await newFolder(), warnings()];
   let now = START;
   const early = await opened(folder, { gather, clock: () => now });
   const calls = [
@@ -162,6 +162,8 @@ test.each([false, true])("an id gives the first event, also after ten years (gat
     { key: keyOf(3, "x/"), txId: expect.any(String) },
     { ...b, unchanged: true },
   ]);
+  // A process gets each warning once.
+  expect(heard).toEqual(gather ? [] : [expect.stringContaining("another value")]);
   await early.close();
 
   now += 10 * 366 * 86_400_000;

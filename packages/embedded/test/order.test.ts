@@ -159,3 +159,10 @@ test("an asynchronous schema gets the value as it was at the call, or the call f
     { total: 1 },
   ]);
 });
+
+test("an append that has waited for the schema of another one is not sent at its last moment", async () => {
+  const schema = z.string().refine((text) => text === "quick" || new Promise(() => {}));
+  const ledger = await opened(await newFolder(), { schema });
+  const calls = [ledger.append("slow", { timeoutMs: 500 }), ledger.append("quick", { timeoutMs: 520 })];
+  expect((await Promise.allSettled(calls))[1].reason.message).toContain("or an earlier one, so nothing was written");
+});

@@ -10,7 +10,7 @@ import { servicePem } from "../../ledger/test/fixture.js";
 import { resigned, trust } from "../../ledger/test/stamped.js";
 import { verifyInPython } from "../../verify/test/python.js";
 import { auditFileStart } from "../src/audit.js";
-import { csvOf } from "../src/page/audit/csv.js";
+import { csvOf, csvOf } from "../src/page/audit/csv.js";
 import { decide } from "../src/page/audit/decide.js";
 import { APRIL, fileOf, MARCH } from "./exports.js";
 import { pickerOf } from "./forge.js";
@@ -102,8 +102,9 @@ test("records that look like events do not pass as events", async () => {
   const records = Object.fromEntries([1, 2, 4].map((number) => [keyOf("beta/", number), "1"]));
   const { result, title, python, table } = await judged(acme().write({ records }).march("beta/"));
   expect([result, table.name, table.rows[0][2][1].mark]).toEqual(["proven", "Changes", "no event"]);
-  expect(title).toContain('3 changes of keys with the prefix "beta/", including 3 records that look like events but');
-  expect(python.title).toContain("records that look like events but are none");
+  expect(title).toContain('3 changes of keys with the prefix "beta/", including 3 that only look like events');
+  expect(python.title).toContain("records that only look like events");
+  expect(csvOf(table).join("")).toContain("beta/0000000001\n<no event>");
   // A record that was removed before the event came is no event, nor is one with another mark.
   const [early, other] = [keyOf("c/", 1), keyOf("c/", 1, "3fa94c1e")];
   const ledger = acme().write({ records: { [early]: "1" } });

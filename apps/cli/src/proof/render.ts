@@ -138,7 +138,7 @@ export function changeLine(row: AuditRow): string {
     removal && `by ${JSON.stringify(removal.who)} at ${iso(removal.time)}`,
     head,
     copies && `${copies} times`,
-    row.event === "changed" && "(changes an event)",
+    row.event && (row.event === "changed" ? "(changes an event)" : "(event)"),
   ];
   // Further quotes would make the JSON key 7 look like the key "7".
   const name = bytesText(key, codecs?.key, (text) =>

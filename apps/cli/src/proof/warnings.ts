@@ -1,4 +1,5 @@
 /** Tells the maker of a true file that it may not answer the question that was meant. */
+import { spellingAdvice } from "@sealane/client/internal";
 import { isUnusedPrefix, keyDifference, RECORDS_MAP, readingOf } from "@sealane/verify/internal";
 import { type AuditFacts, type ProofFacts, type StateFacts, visibleText } from "@sealane/verify/parts";
 import type { Io } from "../io.js";
@@ -10,7 +11,8 @@ export function warnOfUnusedMap(io: Io, { map, keyCodecs }: Pick<ProofFacts, "ma
 }
 
 export function warnOfUnusedPrefix(io: Io, facts: AuditFacts | StateFacts): void {
-  if (isUnusedPrefix(facts)) io.warnLine("sealane: no key has this prefix. Check its spelling.");
+  if (isUnusedPrefix(facts))
+    io.warnLine(`sealane: no key has this prefix. ${spellingAdvice(new TextDecoder().decode(facts.prefix))}.`);
 }
 
 /** @param typed - The key or the prefix on the command line. */

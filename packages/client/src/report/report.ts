@@ -11,6 +11,7 @@ import { ANY, FLAG, type Known, OF_A_CALL, OF_TRUST, refuseUnknown } from "../kn
 import { realClock } from "../node/real-clock.js";
 import { trustOf } from "../past.js";
 import { endOfPeriod } from "../period-end.js";
+import { spellingAdvice } from "../prefix.js";
 import { Proofs } from "../proofs.js";
 import { type Anchoring, anchored, publishedLog } from "./anchors.js";
 import { fileParts } from "./file-parts.js";
@@ -68,8 +69,9 @@ function warnOfLimits({ facts }: Parameters<NonNullable<ReportOptions["onPage"]>
   if (facts?.keyCodecs?.length === 0 && facts.map !== RECORDS_MAP)
     process.emitWarning(`a report is about the map ${quoted(facts.map)}, which never had an entry`, "Sealane");
   if (facts !== undefined && isUnusedPrefix(facts)) {
-    const prefix = quoted(new TextDecoder().decode(facts.prefix));
-    process.emitWarning(`a report is about the prefix ${prefix}, which no key has. Check its spelling`, "Sealane");
+    const prefix = new TextDecoder().decode(facts.prefix);
+    const text = `a report is about the prefix ${quoted(prefix)}, which no key has. ${spellingAdvice(prefix)}`;
+    process.emitWarning(text, "Sealane");
   }
   const description = facts && describeExport(facts, { now: Date.now() });
   if (description?.isWhole === false)

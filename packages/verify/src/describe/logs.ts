@@ -11,6 +11,9 @@ const FAULTS: Readonly<Record<Fault["type"], string>> = {
   removed: "removed",
 };
 
+const AFTER_RESTORE =
+  "A key that ends with a hyphen and eight characters was appended after a restore. An earlier report may have its number too, for an event that the restore has lost.";
+
 interface LogWords {
   /** What the file has. It follows the colon of a headline. */
   readonly count: string;
@@ -60,8 +63,7 @@ function countOf(facts: ExportFacts | StateFacts, prefix: string): string {
 
   const more = faultCount > 1 ? `, with ${counted(faultCount - 1, "more fault")}` : "";
   const fault = faults[0] === undefined ? "" : `, but ${faultText(faults[0], "event")}${more}`;
-  const alike =
-    lookalikes === 1 ? "record that looks like an event but is none" : "records that look like events but are none";
+  const alike = lookalikes === 1 ? "that only looks like an event" : "that only look like events";
   const ending = (lookalikes === 0 ? "" : `, including ${lookalikes.toLocaleString("en-US")} ${alike}`) + fault;
   // Anyone can mark the keys of an unsigned file, so it does not get to call them events.
   if (events === 0 || isUnsigned) return plain + ending;
@@ -97,6 +99,7 @@ function numberParts(numbering: Numbering, { isUnsigned, standing }: ExportFacts
     ];
   if (events > 0 && faultCount + unfollowed === 0)
     parts.push(holds("In each log, the numbers in this file follow each other without a gap or a repeat."));
+  if (numbering.afterRestore > 0) parts.push(limit(AFTER_RESTORE));
   if (lookalikes > 0)
     parts.push(limit("Some keys look like events, but are ordinary records. They can change, and can skip numbers."));
   const signer = standing === "current" ? "the key that signed this file" : "a former key of the service";

@@ -79,6 +79,8 @@ export interface Numbering {
   readonly lookalikes: number;
   /** How many events were not followed, because the file has too many logs or gaps. */
   readonly unfollowed: number;
+  /** How many events have the mark of a restore in their keys. */
+  readonly afterRestore: number;
 }
 
 /** What a file has besides its own changes. */

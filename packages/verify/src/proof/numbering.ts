@@ -45,7 +45,7 @@ export class NumberCheck {
   /** The numbers of each log so far. Invariant: the runs ascend, with a gap between any two. */
   readonly #logs = new Map<string, Run[]>();
   readonly #faults: Fault[] = [];
-  readonly #counts = { events: 0, faultCount: 0, lookalikes: 0, unfollowed: 0 };
+  readonly #counts = { events: 0, faultCount: 0, lookalikes: 0, unfollowed: 0, afterRestore: 0 };
   #gaps = 0;
   #isMarked = true;
 
@@ -92,6 +92,7 @@ export class NumberCheck {
   #follow(key: EventKey): void {
     const { log, number } = key;
     this.#counts.events += 1;
+    if (key.mark !== undefined) this.#counts.afterRestore += 1;
     const runs = this.#logs.get(log);
     if (runs === undefined) {
       if (this.#logs.size < KEPT_MAX) this.#logs.set(log, [{ first: number, last: number }]);

@@ -19,6 +19,7 @@ const AppendAnswer = knownFields({
   status: oneOf("committed", "pending"),
   /** The log had the id already, and this is the first event with it. */
   unchanged: optional(oneOf(true)),
+  hasOtherValue: optional(oneOf(true)),
 });
 
 /** `GET /events`. */

@@ -11,7 +11,7 @@ import { Zone } from "./time.js";
 
 const EMPTY: Line = { mark: "empty", text: "" };
 const CHANGED_EVENT: Line = { mark: "changed event", text: "" };
-const NO_EVENT: Line = { mark: "no event", text: "", isPast: true };
+const NO_EVENT: Line = { mark: "no event", text: "" };
 /** A longer name is no heading for a column. */
 const HEADING_CHARS_MAX = 40;
 /** A spreadsheet has more room than a page. Each row has a cell for each of these members. */

@@ -1,4 +1,5 @@
 /** Decides all that the auditor's page says about a file. It needs no browser. */
+
 import { nobleVerifier } from "@sealane/crypto/verifier";
 import {
   type FileContent,
@@ -9,7 +10,7 @@ import {
   type Verdict,
   verify,
 } from "@sealane/verify";
-import { isBroken, readServices, TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
+import { isBroken, RECORDS_MAP, readServices, TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
 import { isOtherSigner, quoted, visibleText } from "@sealane/verify/parts";
 import { hex } from "@sealane/wire";
 import { type Headline, headlineOf } from "../../headline.js";
@@ -166,7 +167,9 @@ function accepted(
       : { name: ofLog, labels: LOG_LABELS[ofLog], rows: rows.ofLog, values: LOG_VALUES };
   const part = events?.row === undefined ? "" : "one row of ";
   const logs = facts.prefix.length === 0 ? "all logs" : quoted(new TextDecoder().decode(facts.prefix));
-  const subject = `${table.name} of ${isOfEvents ? logs : part + quoted(events?.table ?? events?.log ?? facts.map)}`;
+  // A quiet month of a log has no event that would show what it is about.
+  const isOfLog = isOfEvents || (events === undefined && facts.map === RECORDS_MAP && logs.endsWith('/"'));
+  const subject = `${table.name} of ${isOfLog ? logs : part + quoted(events?.table ?? events?.log ?? facts.map)}`;
   const zone = new Zone(timeZone);
   const hasOwnCertificate = own !== undefined;
   const headline = headlineOf(verdict, hasOwnCertificate);
