@@ -10,7 +10,7 @@ import { servicePem } from "../../ledger/test/fixture.js";
 import { resigned, trust } from "../../ledger/test/stamped.js";
 import { verifyInPython } from "../../verify/test/python.js";
 import { auditFileStart } from "../src/audit.js";
-import { csvOf, csvOf } from "../src/page/audit/csv.js";
+import { csvOf } from "../src/page/audit/csv.js";
 import { decide } from "../src/page/audit/decide.js";
 import { APRIL, fileOf, MARCH } from "./exports.js";
 import { pickerOf } from "./forge.js";

@@ -66,6 +66,8 @@ export interface WantedEntry {
   readonly ahead?: true;
   /** The entries up to this later one, or down to this earlier one, will be wanted too. */
   readonly towards?: number;
+  /** The signatures from these entries on may be wanted next. */
+  readonly others?: readonly number[];
 }
 
 /** Answer with the decrypted entry, which must be committed, or undefined if it cannot be read. */
@@ -248,10 +250,17 @@ export class PageMaker {
     else if (to > (near?.size ?? 0)) this.#tree = yield* this.#treeFrom(to);
     const hashes: Uint8Array[] = [];
     let between = near;
-    for (const { start, end } of subtreesOf(this.#covered, to)) {
+    const subtrees = subtreesOf(this.#covered, to);
+    for (const { start, end } of subtrees) {
       let hash = this.#tree?.subtree(start, end - start) ?? between?.subtree(start, end - start);
       if (hash === undefined) {
-        between = yield* this.#treeFrom(end);
+        const later = subtrees.filter(
+          (each) => each.end > end && !this.#tree?.subtree(each.start, each.end - each.start),
+        );
+        between = yield* this.#treeFrom(
+          end,
+          later.map((each) => each.end),
+        );
         hash = between.subtree(start, end - start);
       }
       if (hash === undefined) throw new LedgerError("bad-tree", `no signature has the leaves from ${start} on`);
@@ -260,8 +269,8 @@ export class PageMaker {
     return hashes;
   }
 
-  *#treeFrom(at: number): Making<MerkleTree> {
-    return MerkleTree.deserialise(this.#prover.suite, (yield* signatureFrom(at)).tree);
+  *#treeFrom(at: number, others?: readonly number[]): Making<MerkleTree> {
+    return MerkleTree.deserialise(this.#prover.suite, (yield* signatureFrom(at, others)).tree);
   }
 }
 
@@ -287,8 +296,8 @@ function* nodeReceipt({ suite, secrets, endorsed }: KeylessProver, covered: numb
   return { signature: signing.signature ?? notHeld(at), receipt: JSON.stringify(json), txId: signatureTxId };
 }
 
-function* signatureFrom(at: number): Making<SignatureRecord> {
-  return (yield { type: "signature", at })?.signature ?? notHeld(at);
+function* signatureFrom(at: number, others?: readonly number[]): Making<SignatureRecord> {
+  return (yield { type: "signature", at, ...(others && { others }) })?.signature ?? notHeld(at);
 }
 
 export function indicesFrom(first: number, end: number): number[] {

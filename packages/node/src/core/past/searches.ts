@@ -32,6 +32,8 @@ const RUNNING_MAX = 16;
 const RUNNING_SHARED_MAX = 8;
 /** This includes the reads of searches that have ended. */
 const READS_MAX = 2 * RUNNING_MAX;
+/** A search reads around at most this many further signatures at a time. */
+const PROBES_MAX = 6;
 /** All searches together look at this many entries in one turn. */
 export const ENTRIES_PER_TURN_MAX = 64;
 /** To make or check a signature counts as this many entries. */
@@ -61,6 +63,8 @@ export interface Wanted {
   readonly ahead?: true;
   /** The entries up to this later one, or down to this earlier one, will be wanted too. */
   readonly towards?: number;
+  /** The signatures from these entries on may be wanted next. */
+  readonly others?: readonly number[];
 }
 
 /** A search waits for something else than an entry. It keeps its place meanwhile. */
@@ -109,6 +113,8 @@ interface Pending extends Asker {
 interface Running {
   readonly search: Search;
   readonly window: EntryWindow;
+  /** What was read for the `others` of a wanted signature, and how many of those reads are open. */
+  probes?: { readonly windows: EntryWindow[]; open: number };
   /** Undefined before the first step. */
   wanted: Wanted | Pause | undefined;
   /** How the read of the wanted entry stands. */
@@ -290,18 +296,19 @@ export class Searches {
   /** @returns undefined if this node cannot read the entry. */
   #find(running: Running, wanted: Wanted): DecodedEntry | "later" | undefined {
     const { read, window } = running;
-    if (read === "open") return "later";
+    if (read === "open" || running.probes?.open) return "later";
     running.read = undefined;
     if (read === "failed") return undefined;
     const { commitSeqno } = this.#log.replica;
     const wantsSignature = wanted.type === "signature";
     for (let { at } = wanted; at >= 1 && at <= commitSeqno; at++) {
       const kept = this.#kept.get(at);
-      const bytes = kept?.bytes ?? window.entryAt(at) ?? this.#log.state.entryAt(seqno(at));
+      const bytes = kept?.bytes ?? window.entryAt(at) ?? this.#log.state.entryAt(seqno(at)) ?? probedAt(running, at);
       if (bytes === undefined) {
-        running.wanted = { ...wanted, at };
+        running.wanted = { ...wanted, at, others: [] };
         const towards = wantsSignature || wanted.ahead ? commitSeqno : (wanted.towards ?? at);
         if (this.#reads < READS_MAX) this.#read(running, at, Math.min(towards, commitSeqno));
+        if (wanted.others?.length) this.#probe(running, wanted.others);
         return "later";
       }
       if (wantsSignature && !isSignatureEntry(bytes)) continue;
@@ -328,6 +335,26 @@ export class Searches {
     this.#entryReads.read(range, done, checked);
   }
 
+  /** These reads wait for the disk together. One that fails is repeated when its entry is wanted. */
+  #probe(running: Running, places: readonly number[]): void {
+    const probes: Running["probes"] = { windows: [], open: 0 };
+    running.probes = probes;
+    for (const at of places.slice(0, PROBES_MAX)) {
+      if (this.#reads >= RUNNING_MAX || this.#log.state.entryAt(seqno(at)) !== undefined) return;
+      const window = new EntryWindow();
+      const range = window.rangeFor(at, this.#log.replica.commitSeqno, true);
+      probes.windows.push(window);
+      probes.open += 1;
+      this.#reads += 1;
+      this.#entryReads.read(range, (entries) => {
+        window.handleRead(at, range, entries);
+        probes.open -= 1;
+        this.#reads -= 1;
+        this.#hasWork = true;
+      });
+    }
+  }
+
   #open(at: number, bytes: Uint8Array): DecodedEntry | undefined {
     const entry = openCommitted(this.#log, bytes, at);
     if (entry !== undefined && bytes.length <= KEPT_BYTES_MAX) this.#kept.set(at, entry);
@@ -349,6 +376,10 @@ export class Searches {
     this.#places.leave(pending);
     if (this.#running.delete(pending)) this.#hasWork = true;
   }
+}
+
+function probedAt({ probes }: Running, at: number): Uint8Array | undefined {
+  return probes?.windows.map((window) => window.entryAt(at)).find(Boolean);
 }
 
 /**
