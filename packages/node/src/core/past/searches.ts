@@ -335,7 +335,7 @@ export class Searches {
     this.#entryReads.read(range, done, checked);
   }
 
-  /** These reads wait for the disk together. One that fails is repeated when its entry is wanted. */
+  /** These reads wait for the disk together. One that fails is repeated when it is needed. */
   #probe(running: Running, places: readonly number[]): void {
     const probes: Running["probes"] = { windows: [], open: 0 };
     running.probes = probes;
