@@ -5,12 +5,12 @@ import { expect, test } from "vitest";
 import { OutputQueue } from "../src/base/outputs.js";
 import { type Answer, jsonAnswer } from "../src/base/request.js";
 import { EntryReads, type ReadOutput } from "../src/core/log/entry-reads.js";
+import type { SearchLog } from "../src/core/past/entry-finder.js";
 import {
   ENTRIES_PER_TURN_MAX,
   QUESTIONS_MAX,
   type Search,
   Searches,
-  type SearchLog,
   SIGNATURE_COST,
   unreadable,
 } from "../src/core/past/searches.js";

@@ -5,10 +5,10 @@ import { formatTxId, type TxId, utf8 } from "@sealane/wire";
 import { malformed, RequestError } from "../../base/errors.js";
 import type { Answer } from "../../base/request.js";
 import type { NodeParts } from "../requests/node-parts.js";
+import type { CommitState } from "./entry-finder.js";
 import type { KeptLinks } from "./kept-links.js";
 import type { Moment } from "./key-history.js";
 import type { Positions } from "./positions.js";
-import type { CommitState } from "./searches.js";
 import type { Committed, Key } from "./trail.js";
 import { Trail } from "./trail.js";
 

@@ -14,12 +14,13 @@ import { takesAnyData } from "../../base/tables.js";
 import type { Feature, Listeners, Waiting, WaitingClient } from "../feature.js";
 import type { NodeParts } from "../requests/node-parts.js";
 import { EarlyQuestions } from "./early-questions.js";
+import type { CommitState } from "./entry-finder.js";
 import { KeptLinks } from "./kept-links.js";
 import { KnownTrails } from "./landmarks.js";
 import { momentIn } from "./parameters.js";
 import { type Asking, NotYetError, type Past } from "./past.js";
 import { Positions } from "./positions.js";
-import { type CommitState, type Question, Searches } from "./searches.js";
+import { type Question, Searches } from "./searches.js";
 
 /** Without this, a client could wait for ever at a node that is cut off. */
 const HEARS_NO_NEWS = "This node knows no primary, so it does not hear what is committed. Watch at another node.";

@@ -4,24 +4,18 @@
  * until its deadline.
  *
  * This takes the node's time. So each sender has only a few searches that run, they take turns, and
- * each turn does a small part. The sender with the most questions makes room for others. The host
- * is not trusted: an entry must open with the ledger secret, and must be the transaction that was
- * committed at its seqno.
+ * each turn does a small part. The sender with the most questions makes room for others.
  */
 
 import { type DecodedEntry, LedgerError } from "@sealane/ledger";
-import { isSignatureEntry } from "@sealane/ledger/append";
-import { remoteNetwork, type Seqno, seqno, type TxId, type View } from "@sealane/wire";
-import type { TxStatus } from "@sealane/wire/api";
-import { BoundedMap } from "../../base/bounded-map.js";
-import { overloaded, RequestError, toRequestError, unlessThrown } from "../../base/errors.js";
+import { remoteNetwork } from "@sealane/wire";
+import { overloaded, RequestError, toRequestError } from "../../base/errors.js";
 import { FairPlaces } from "../../base/fair-places.js";
 import { type Answer, refusal } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
 import type { WaitingClient } from "../feature.js";
-import type { Checked, EntryReads } from "../log/entry-reads.js";
-import type { KnownSecrets } from "../state/known-secrets.js";
-import type { LogState } from "../state/log-state.js";
+import type { EntryReads } from "../log/entry-reads.js";
+import { EntryFinder, type Reading, type SearchLog, type Wanted } from "./entry-finder.js";
 import { EntryWindow } from "./entry-window.js";
 
 /** At most this many questions are open. */
@@ -30,10 +24,6 @@ export const QUESTIONS_MAX = 256;
 const RUNNING_MAX = 16;
 /** A sender gets a further search only while fewer than this many run. */
 const RUNNING_SHARED_MAX = 8;
-/** This includes the reads of searches that have ended. */
-const READS_MAX = 2 * RUNNING_MAX;
-/** A search reads around at most this many further signatures at a time. */
-const PROBES_MAX = 6;
 /** All searches together look at this many entries in one turn. */
 export const ENTRIES_PER_TURN_MAX = 64;
 /** To make or check a signature counts as this many entries. */
@@ -41,31 +31,12 @@ export const SIGNATURE_COST = 8;
 /** A page, or a part of a walk, ends after this many bytes of entries. */
 const SCANNED_BYTES_MAX = 4 * 1_048_576;
 
-/**
- * Clients that watch all look at the newest entries. So this many decrypted entries are kept, but
- * none of more than `KEPT_BYTES_MAX`.
- */
-const KEPT_MAX = ENTRIES_PER_TURN_MAX;
-const KEPT_BYTES_MAX = 16 * 1024;
-
 /** A turn also ends with the entry that exceeds `bytesPerTurn`. */
 const QUEUES = {
   histories: { runningPerSender: 4, bytesPerTurn: 128 * 1024, startCost: 1, full: "questions about the past" },
   /** A proof hashes what it reads, and the service signs it. */
   proofs: { runningPerSender: 2, bytesPerTurn: 32 * 1024, startCost: SIGNATURE_COST, full: "requests for proofs" },
 } as const;
-
-/** The entry at a seqno, or the first signature from there on. */
-export interface Wanted {
-  readonly type: "entry" | "signature";
-  readonly at: number;
-  /** The following entries will be wanted too. */
-  readonly ahead?: true;
-  /** The entries up to this later one, or down to this earlier one, will be wanted too. */
-  readonly towards?: number;
-  /** The signatures from these entries on may be wanted next. */
-  readonly others?: readonly number[];
-}
 
 /** A search waits for something else than an entry. It keeps its place meanwhile. */
 interface Pause {
@@ -89,18 +60,6 @@ export interface Question {
   partial?(): Answer | undefined;
 }
 
-export interface CommitState {
-  readonly commitSeqno: Seqno;
-  status(txId: TxId): TxStatus;
-  viewAt(at: Seqno): View;
-}
-
-/** The parts of the node's log that searches need. */
-export interface SearchLog {
-  readonly replica: CommitState;
-  readonly state: Pick<LogState, "entryAt"> & { readonly secrets: Pick<KnownSecrets, "decode"> };
-}
-
 export type Asker = Omit<WaitingClient, "requireRight">;
 
 interface Pending extends Asker {
@@ -110,19 +69,10 @@ interface Pending extends Asker {
   awaitsCommit: boolean;
 }
 
-interface Running {
+interface Running extends Reading {
   readonly search: Search;
-  readonly window: EntryWindow;
-  /** What was read for the `others` of a wanted signature, and how many of those reads are open. */
-  probes?: { readonly windows: EntryWindow[]; open: number };
   /** Undefined before the first step. */
   wanted: Wanted | Pause | undefined;
-  /** How the read of the wanted entry stands. */
-  read: "open" | "failed" | undefined;
-  /** Why the last read has failed, for the client. */
-  why: string | undefined;
-  /** The entry whose first copy did not open, and which was read again. */
-  doubted?: number;
 }
 
 /** Counts the entries that a search has looked at. */
@@ -147,8 +97,7 @@ export class Effort {
 
 export class Searches {
   readonly #name: keyof typeof QUEUES;
-  readonly #log: SearchLog;
-  readonly #entryReads: EntryReads;
+  readonly #finder: EntryFinder;
   /**
    * By request id, in order. Deadlines do not always ascend, because some questions have waited for
    * the primary before they came here.
@@ -158,19 +107,17 @@ export class Searches {
   readonly #running = new Map<Pending, Running>();
   /** A question whose search runs keeps its place. */
   readonly #places = new FairPlaces<Pending>(QUESTIONS_MAX, (pending) => this.#running.has(pending));
-  /** By seqno, the oldest first. All are committed. */
-  readonly #kept = new BoundedMap<number, DecodedEntry>(KEPT_MAX);
   /** Invariant: no deadline in `#pending` is earlier. */
   #dueMs = Number.POSITIVE_INFINITY;
   /** When the first pause ends. */
   #resumeMs = Number.POSITIVE_INFINITY;
-  #reads = 0;
   #hasWork = false;
 
   constructor(name: keyof typeof QUEUES, log: SearchLog, entryReads: EntryReads) {
     this.#name = name;
-    this.#log = log;
-    this.#entryReads = entryReads;
+    this.#finder = new EntryFinder(log, entryReads, () => {
+      this.#hasWork = true;
+    });
   }
 
   get queue(): QueueState {
@@ -249,8 +196,7 @@ export class Searches {
         const search = pending.question.begin();
         pending.awaitsCommit = search === undefined;
         if (search === undefined) continue;
-        const window = new EntryWindow();
-        this.#running.set(pending, { search, window, wanted: undefined, read: undefined, why: undefined });
+        this.#running.set(pending, { search, window: new EntryWindow(), wanted: undefined });
       } catch (error) {
         this.#answer(pending, refusal(toRequestError(error)));
       }
@@ -268,7 +214,8 @@ export class Searches {
     try {
       while (!budget.isSpent) {
         const { wanted } = running;
-        const entry = wanted?.type === "pause" ? this.#poll(wanted, nowMs) : wanted && this.#find(running, wanted);
+        const entry =
+          wanted?.type === "pause" ? this.#poll(wanted, nowMs) : wanted && this.#finder.find(running, wanted);
         if (entry === "later") return;
         const cost = wanted?.type === "signature" ? SIGNATURE_COST : 1;
         budget.count(entry, wanted === undefined ? QUEUES[this.#name].startCost : cost);
@@ -293,74 +240,6 @@ export class Searches {
     return "later";
   }
 
-  /** @returns undefined if this node cannot read the entry. */
-  #find(running: Running, wanted: Wanted): DecodedEntry | "later" | undefined {
-    const { read, window } = running;
-    if (read === "open" || running.probes?.open) return "later";
-    running.read = undefined;
-    if (read === "failed") return undefined;
-    const { commitSeqno } = this.#log.replica;
-    const wantsSignature = wanted.type === "signature";
-    for (let { at } = wanted; at >= 1 && at <= commitSeqno; at++) {
-      const kept = this.#kept.get(at);
-      const bytes = kept?.bytes ?? window.entryAt(at) ?? this.#log.state.entryAt(seqno(at)) ?? probedAt(running, at);
-      if (bytes === undefined) {
-        running.wanted = { ...wanted, at, others: [] };
-        const towards = wantsSignature || wanted.ahead ? commitSeqno : (wanted.towards ?? at);
-        if (this.#reads < READS_MAX) this.#read(running, at, Math.min(towards, commitSeqno));
-        if (wanted.others?.length) this.#probe(running, wanted.others);
-        return "later";
-      }
-      if (wantsSignature && !isSignatureEntry(bytes)) continue;
-      const entry = kept ?? this.#open(at, bytes);
-      if (entry !== undefined || running.doubted === at || !this.#entryReads.hasOtherSources) return entry;
-      running.wanted = { ...wanted, at };
-      running.doubted = at;
-      this.#read(running, at, at, "all");
-      return "later";
-    }
-    return undefined;
-  }
-
-  #read(running: Running, at: number, towards: number, checked?: Checked): void {
-    const range = running.window.rangeFor(at, towards, running.wanted?.type === "signature");
-    running.read = "open";
-    this.#reads += 1;
-    const done = (entries: readonly Uint8Array[], _nowMs: number, why: string): void => {
-      running.read = running.window.handleRead(at, range, entries) ? undefined : "failed";
-      if (running.read === "failed") running.why = why;
-      this.#reads -= 1;
-      this.#hasWork = true;
-    };
-    this.#entryReads.read(range, done, checked);
-  }
-
-  /** These reads wait for the disk together. One that fails is repeated when it is needed. */
-  #probe(running: Running, places: readonly number[]): void {
-    const probes: Running["probes"] = { windows: [], open: 0 };
-    running.probes = probes;
-    for (const at of places.slice(0, PROBES_MAX)) {
-      if (this.#reads >= RUNNING_MAX || this.#log.state.entryAt(seqno(at)) !== undefined) return;
-      const window = new EntryWindow();
-      const range = window.rangeFor(at, this.#log.replica.commitSeqno, true);
-      probes.windows.push(window);
-      probes.open += 1;
-      this.#reads += 1;
-      this.#entryReads.read(range, (entries) => {
-        window.handleRead(at, range, entries);
-        probes.open -= 1;
-        this.#reads -= 1;
-        this.#hasWork = true;
-      });
-    }
-  }
-
-  #open(at: number, bytes: Uint8Array): DecodedEntry | undefined {
-    const entry = openCommitted(this.#log, bytes, at);
-    if (entry !== undefined && bytes.length <= KEPT_BYTES_MAX) this.#kept.set(at, entry);
-    return entry;
-  }
-
   #settle(pending: Pending, error: RequestError): void {
     const partial = error.code === "internal" ? undefined : pending.question.partial?.();
     this.#answer(pending, partial ?? refusal(error));
@@ -376,20 +255,6 @@ export class Searches {
     this.#places.leave(pending);
     if (this.#running.delete(pending)) this.#hasWork = true;
   }
-}
-
-function probedAt({ probes }: Running, at: number): Uint8Array | undefined {
-  return probes?.windows.map((window) => window.entryAt(at)).find(Boolean);
-}
-
-/**
- * Decrypts an entry and checks that it was committed at this seqno. Files may be damaged, or hold
- * an entry that was rolled back.
- * @returns undefined when it was not.
- */
-export function openCommitted({ state, replica }: SearchLog, bytes: Uint8Array, at: number): DecodedEntry | undefined {
-  const entry = unlessThrown(LedgerError, () => state.secrets.decode(bytes));
-  return entry?.seqno === at && replica.status(entry) === "committed" ? entry : undefined;
 }
 
 /** Gets an entry that the search cannot do without. @throws LedgerError `not-found`. */
