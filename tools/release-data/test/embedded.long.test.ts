@@ -81,6 +81,11 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     await expectVerdicts(
       join(dir, "embedded"),
       report.embedded?.verdicts.map((each) => (release === "0.4.0" ? withEndUnstamped(inTodaysWords(each)) : each)),
+      // The files of 0.5.0 have events, and a format that neither marks them nor dates its end.
+      ({ args: [, file, flag] }) => {
+        if (release !== "0.5.0" || flag !== "--list") return [];
+        return ["does not say if they are", ...(file === "report.html" ? ["does not date the first entry"] : [])];
+      },
     );
   });
 

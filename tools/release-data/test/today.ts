@@ -30,18 +30,26 @@ export function todayIn(dir: string): Command {
 
 export const HERE = todayIn(".");
 
-/** Today's command gives each file the exit code and the facts that the release gave it. */
-export async function expectVerdicts(dir: string, verdicts: readonly Verdict[] = []): Promise<void> {
+/**
+ * Today's command gives each file the exit code and the facts that the release gave it.
+ * @param newLimits - Returns a part of each limit that a verdict has gained since.
+ */
+export async function expectVerdicts(
+  dir: string,
+  verdicts: readonly Verdict[] = [],
+  newLimits: (verdict: Verdict) => readonly string[] = () => [],
+): Promise<void> {
   expect(verdicts).not.toEqual([]);
   for (const verdict of verdicts) {
     // A cosignature grows older.
     const lasting = JSON.parse(JSON.stringify(verdict, (name, value) => (name === "ageSeconds" ? undefined : value)));
-    // A verdict may newly say what the file's format does not show.
-    const isNew = ({ isLimit, text }) =>
-      isLimit && text.includes("This file has an earlier format") && !JSON.stringify(verdict).includes(text);
-    const today = JSON.stringify(await todayIn(dir).verdict(...verdict.args), (name, value) =>
-      name === "parts" ? value.filter((part) => !isNew(part)) : value,
-    );
-    expect.soft(JSON.parse(today), verdict.args.join(" ")).toMatchObject(lasting);
+    const today = await todayIn(dir).verdict(...verdict.args);
+    for (const limit of newLimits(verdict)) {
+      const { parts } = today.lines[0];
+      const at = parts.findIndex(({ isLimit, text }) => isLimit && text.includes(limit));
+      expect.soft(at, `${verdict.args.join(" ")} says: ${limit}`).not.toBe(-1);
+      parts.splice(at, 1);
+    }
+    expect.soft(today, verdict.args.join(" ")).toMatchObject(lasting);
   }
 }
