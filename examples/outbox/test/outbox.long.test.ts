@@ -73,7 +73,7 @@ test.each(Object.keys(DATABASES))(
       expect(printed("rolled").filter((id) => ids.includes(id))).toEqual([]);
     }
 
-    // It goes on until a kill has fallen between an append and its update.
+    // At least one kill must come after an append, and before the outbox has noted it.
     for (let kills = 0; kills < KILLS || printed("found").length === 0; kills++) {
       expect(kills).toBeLessThan(10 * KILLS);
       await run("ledger", 1 + random.below(60));

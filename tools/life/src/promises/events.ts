@@ -59,7 +59,7 @@ export function events(service: Service): Check {
       const tagged = kept().flatMap(({ event, id }) => (id.endsWith(".2") ? [event] : []));
       same("the events with a tag", (await listed(client, { tag: "place:2" })).map(withoutTime), tagged);
       for (const { event, id } of kept().slice(0, 1))
-        same("the event with the oldest id", (await client.append("again", { id })).key, event.key);
+        same("the event with the oldest id", (await client.append(event.value, { id })).key, event.key);
       await rejects(client.remove(all[0]?.key ?? ""), { code: "forbidden" });
 
       // The first events have outlasted every operation so far.
