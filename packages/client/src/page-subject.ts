@@ -1,7 +1,8 @@
 /** Compares a page of an export or a state with the question, before anybody gets that page. */
-import { eventKeyIn, looksLikeEvent, RECORDS_MAP, typedBytes } from "@sealane/verify/internal";
+import { looksLikeEvent, RECORDS_MAP, typedBytes } from "@sealane/verify/internal";
 import type { ProvenChange } from "@sealane/verify/parts";
 import { equalBytes, fieldsOf, fromBase64, utf8 } from "@sealane/wire";
+import { eventKeyIn } from "@sealane/wire/internal";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";

@@ -26,7 +26,7 @@ export { type KeyPart, namedBytes, typedBytes, typedText } from "./keys/typed-ke
 export { mishapOf } from "./kinds.js";
 export { unansweredOf } from "./level.js";
 export { EXPORT_FORMAT_4, formatWithCodecs, STATE_FORMAT_3 } from "./proof/document.js";
-export { eventKeyIn, isBroken, looksLikeEvent } from "./proof/numbering.js";
+export { isBroken, looksLikeEvent } from "./proof/numbering.js";
 export { openRecoveries } from "./proof/open-recoveries.js";
 export { readServices } from "./receipt/as-given.js";
 export { refusedFor } from "./refusal.js";

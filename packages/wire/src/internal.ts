@@ -9,6 +9,19 @@ export { type Soundness, soundnessOf } from "./api/soundness.js";
 export { AWAITS_REPAIR, awaitsRepair } from "./api/standing.js";
 export * as shape from "./api/stored-shapes.js";
 export { type JoinerApp, parseJoinerApp, unableToLead } from "./api/upgrade.js";
+export {
+  EVENT_DIGITS,
+  EVENTS_TABLE,
+  type EventKey,
+  type EventRow,
+  eventKeyIn,
+  eventKeyText,
+  eventRowId,
+  eventRowsOf,
+  eventRowValue,
+  MARK_CHARS,
+  readEventRow,
+} from "./event-key.js";
 export { callerParts, isCaller } from "./program-caller.js";
 export { isRecoveryName, recoveryName } from "./recovery-name.js";
 export { reservedFor } from "./reserved-caller.js";

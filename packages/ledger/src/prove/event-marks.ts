@@ -1,24 +1,13 @@
 /**
  * Finds out which changes of the map `records` are events (docs/spec/proofs.md §5.11). The entry
- * that appends an event also writes a row of a table that only nodes write (docs/spec/node.md
- * §5.12):
- *
- *     prefix | 0 | number: u32 BE   ->   10 bytes | caller | after a restore: 0 | its mark
+ * that appends an event also writes a row of a table that only nodes write.
  */
-import { eventKeyIn } from "@sealane/verify/internal";
 import type { OpenedStamp } from "@sealane/verify/parts";
-import { concatBytes, utf8 } from "@sealane/wire";
+import { EVENTS_TABLE, type EventKey, eventKeyIn, eventRowId, readEventRow } from "@sealane/wire/internal";
 import type { StampedState } from "../entry/add-stamp.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";
 import { writesOf } from "../entry/order.js";
 
-export const EVENTS_TABLE = "sealane.events";
-const NUMBER_BYTES = 4;
-const PLACE_BYTES = 10;
-const MARK_CHARS = 8;
-const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
-
-type EventKey = NonNullable<ReturnType<typeof eventKeyIn>>;
 export type EventMark = OpenedStamp["changes"]["shown"][number]["event"];
 
 /** Says whether an entry before this seqno has appended an event with this key. */
@@ -38,11 +27,10 @@ export function marksIn(entry: DecodedEntry, wasEvent: WasEvent): (key: Uint8Arr
 /** A row is never changed or removed, so its version names the entry of its event. */
 export function eventsIn(state: StampedState): WasEvent {
   return (key, seqno) => {
-    const id = concatBytes(utf8(`${key.log}\0`), new Uint8Array(NUMBER_BYTES));
-    new DataView(id.buffer, id.byteOffset).setUint32(id.length - NUMBER_BYTES, key.number);
+    const id = eventRowId(key);
     const row = state.get(EVENTS_TABLE, id);
     const appendedAt = state.versionOf(EVENTS_TABLE, id)?.seqno ?? seqno;
-    return row !== undefined && appendedAt < seqno && nameOf(keyOf([id, row])) === nameOf(key);
+    return row !== undefined && appendedAt < seqno && nameOf(readEventRow(id, row)) === nameOf(key);
   };
 }
 
@@ -71,16 +59,7 @@ export class EventTrail {
 }
 
 function appendedBy({ writeSet }: DecodedEntry): EventKey[] {
-  return writesOf(writeSet, EVENTS_TABLE)?.map(keyOf) ?? [];
-}
-
-function keyOf([id, row]: readonly [Uint8Array, Uint8Array]): EventKey {
-  const hasMark = row.length > PLACE_BYTES + MARK_CHARS && row.at(-MARK_CHARS - 1) === 0;
-  return {
-    log: decoder.decode(id.subarray(0, -NUMBER_BYTES - 1)),
-    number: id.subarray(-NUMBER_BYTES).reduce((number, byte) => 256 * number + byte, 0),
-    mark: hasMark ? decoder.decode(row.subarray(-MARK_CHARS)) : undefined,
-  };
+  return writesOf(writeSet, EVENTS_TABLE)?.map((row) => readEventRow(...row)) ?? [];
 }
 
 function nameOf({ log, number, mark = "" }: EventKey): string {

@@ -28,7 +28,6 @@ export type Formats = shape.TypeOf<typeof Formats>;
 /** The formats that the service uses from this entry on. Missing in services that use the first. */
 export const serviceFormats = jsonTable("public:sealane.service.formats", u64, Formats);
 
-export const MARK_CHARS = 8;
 const Restore = shape.knownFields({
   /** The beginning of the new service key's id. The keys of later events end with it. */
   mark: shape.anyText,

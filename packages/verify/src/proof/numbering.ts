@@ -2,12 +2,12 @@
  * Follows the numbers of each log through the pages of an export or a state (docs/spec/proofs.md
  * §5.11). The ledger proves the keys, and so the numbers. The signer says which keys are events.
  */
+import { type EventKey, eventKeyIn } from "@sealane/wire/internal";
 import { RECORDS_MAP } from "../keys/key-codec.js";
 import { type ExportPage, marksEvents, type StatePage } from "./document.js";
 import { malformed } from "./errors.js";
 import type { Fault, Notes, NumberRange, ProvenChange } from "./facts.js";
 
-const EVENT_KEY = /^(|.*\/)(\d{10})(?:-([0-9a-f]{8}))?$/s;
 /** A time in seconds has ten digits too, and no log is likely to count that far. */
 const LOOKALIKE_MAX = 999_999_999;
 /** A verifier keeps this many logs, and this many gaps. Each takes less than 1 kB. */
@@ -16,20 +16,7 @@ const KEPT_MAX = 100_000;
 const LISTED_MAX = 10;
 const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
 
-interface EventKey {
-  readonly log: string;
-  readonly number: number;
-  /** Each event after a restore has the mark of that restore. */
-  readonly mark: string | undefined;
-}
-
 type Run = { first: number; last: number };
-
-/** @returns undefined if no event can have this key. */
-export function eventKeyIn(key: Uint8Array): EventKey | undefined {
-  const [, log, digits, mark] = EVENT_KEY.exec(decoder.decode(key)) ?? [];
-  return log === undefined ? undefined : { log, number: Number(digits), mark };
-}
 
 /** Whether a reader would take this key for that of an event. */
 export function looksLikeEvent(key: Uint8Array): boolean {

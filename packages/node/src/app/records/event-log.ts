@@ -2,21 +2,26 @@
 import type { Reader, Transaction } from "@sealane/kv";
 import { concatBytes, fromUtf8, type TxId, utf8 } from "@sealane/wire";
 import { isName, KEY_CHARS_MAX } from "@sealane/wire/api";
-import { callerParts } from "@sealane/wire/internal";
+import {
+  callerParts,
+  EVENT_DIGITS,
+  EVENTS_TABLE,
+  eventKeyText,
+  eventRowId,
+  eventRowsOf,
+  eventRowValue,
+  MARK_CHARS,
+} from "@sealane/wire/internal";
 import { conflict, malformed, RequestError } from "../../base/errors.js";
-import { MARK_CHARS, restores } from "../../base/tables.js";
+import { restores } from "../../base/tables.js";
 import { putEvent, type Row } from "./event-rule.js";
 import {
   bigEndian,
-  DIGITS,
-  EVENTS,
   type Hash,
   INDEX,
   lastNumber,
-  logOf,
   NUMBER_BYTES,
   numberOf,
-  PLACE_BYTES,
   restoresIn,
   scopeOf,
   storedRow,
@@ -24,7 +29,7 @@ import {
 } from "./event-tables.js";
 import { encodedValue, records } from "./stored.js";
 
-const PREFIX_CHARS_MAX = KEY_CHARS_MAX - DIGITS;
+const PREFIX_CHARS_MAX = KEY_CHARS_MAX - EVENT_DIGITS;
 /** Each part of a prefix costs each of its events two keys in the index, and one for each tag. */
 const PREFIX_PARTS_MAX = 4;
 
@@ -81,10 +86,9 @@ export function isLogPrefix(text: string): boolean {
 /** @returns the key. @throws RequestError `conflict` if a record from before the log has it. */
 export function appendEvent(tx: Transaction, suite: Hash, event: NewEvent): string {
   const { prefix, value, tags, id, caller, timeMs } = event;
-  const log = logOf(prefix);
-  const number = lastNumber(tx, EVENTS, log) + 1;
   const mark = restoresIn(tx).at(-1)?.mark;
-  const key = prefix + `${number}`.padStart(DIGITS, "0") + (mark === undefined ? "" : `-${mark}`);
+  const parts = { log: prefix, number: lastNumber(tx, EVENTS_TABLE, eventRowsOf(prefix)) + 1, mark };
+  const key = eventKeyText(parts);
   if (mark !== undefined && !isName(key, KEY_CHARS_MAX))
     throw malformed(
       `After a restore, the prefix of a log has at most ${PREFIX_CHARS_MAX - MARK_CHARS - 1} characters.`,
@@ -95,7 +99,6 @@ export function appendEvent(tx: Transaction, suite: Hash, event: NewEvent): stri
 
   const all = scopeOf(suite, "");
   const place = concatBytes(bigEndian(timeMs, TIME_BYTES), bigEndian(lastNumber(tx, INDEX, all) + 1, NUMBER_BYTES));
-  const rest = (caller ?? "") + (mark === undefined ? "" : `\0${mark}`);
   const name = caller === undefined ? undefined : callerParts(caller).caller;
   const levels = ["", ...Array.from(prefix.matchAll(/\//g), ({ index }) => prefix.slice(0, index + 1))];
   const places = levels
@@ -108,7 +111,7 @@ export function appendEvent(tx: Transaction, suite: Hash, event: NewEvent): stri
   if (id !== undefined) places.push(scopeOf(suite, prefix, id, "id"));
   putEvent(tx, key, [
     [records.name, keyBytes, encodedValue(value).slice()],
-    [EVENTS, concatBytes(log, bigEndian(number, NUMBER_BYTES)), concatBytes(place, utf8(rest))],
+    [EVENTS_TABLE, eventRowId(parts), eventRowValue(parts, place, caller)],
     ...places.map((each): Row => [INDEX, each, keyBytes]),
   ]);
   return key;
@@ -151,11 +154,11 @@ export function* findEvents(state: Reader, suite: Hash, question: EventQuestion)
 
 /** @throws RequestError `not-found`. */
 export function rowOf(state: Reader, key: string) {
-  const { id, row, caller } = storedRow(state, key) ?? {};
-  const txId = id && state.versionOf(EVENTS, id);
-  if (row === undefined || txId === undefined) {
+  const { id, place, caller } = storedRow(state, key) ?? {};
+  const txId = id && state.versionOf(EVENTS_TABLE, id);
+  if (place === undefined || txId === undefined) {
     const why = state.size(restores.name) === 0 ? "" : " A restore may have lost it.";
     throw new RequestError("not-found", `No event has the key that "after" names.${why} Begin the list again.`);
   }
-  return { place: row.slice(0, PLACE_BYTES), timeMs: numberOf(row.slice(0, TIME_BYTES)), caller, txId };
+  return { place, timeMs: numberOf(place.slice(0, TIME_BYTES)), caller, txId };
 }

@@ -4,9 +4,10 @@
  */
 import type { Reader, Transaction } from "@sealane/kv";
 import type { MapWrites, WriteSet } from "@sealane/wire";
+import { EVENT_DIGITS, EVENTS_TABLE, eventKeyIn, eventRowsOf } from "@sealane/wire/internal";
 import { RequestError } from "../../base/errors.js";
 import { restores } from "../../base/tables.js";
-import { EVENTS, lastNumber, logOf, NUMBERED, restoresIn, storedRow } from "./event-tables.js";
+import { lastNumber, restoresIn, storedRow } from "./event-tables.js";
 import { records } from "./stored.js";
 
 export type Row = readonly [map: string, key: Uint8Array, value: Uint8Array];
@@ -38,16 +39,16 @@ export function assertEventsKept(tx: Transaction, writeSet: WriteSet, before: Re
   }
   let hasOthers = false;
   for (const changes of writeSet) {
-    if (changes.name.startsWith(EVENTS) || changes.name === restores.name) {
+    if (changes.name.startsWith(EVENTS_TABLE) || changes.name === restores.name) {
       rowsLeft -= changes.writes.length + changes.removes.length;
-    } else if (changes.name === records.name && (own.size > 0 || before.size(EVENTS) > 0)) {
+    } else if (changes.name === records.name && (own.size > 0 || before.size(EVENTS_TABLE) > 0)) {
       const others = keysOf(changes).filter((key) => !own.has(key));
       for (const key of others) assertChangeable(tx, key, before);
       hasOthers = others.length > 0;
     }
   }
   if (rowsLeft === 0) return own.size > 0 && !hasOthers;
-  throw new RequestError("forbidden", `Only an append writes to the tables ${EVENTS} and ${restores.name}.`);
+  throw new RequestError("forbidden", `Only an append writes to the tables ${EVENTS_TABLE} and ${restores.name}.`);
 }
 
 /**
@@ -57,11 +58,12 @@ export function assertEventsKept(tx: Transaction, writeSet: WriteSet, before: Re
  * is no `conflict`, because a loop of compare-and-set would repeat that for ever.
  */
 export function assertChangeable(state: Reader, key: string, before: Reader = state): void {
-  const [, prefix, digits = "", mark] = NUMBERED.exec(key) ?? [];
-  if (prefix === undefined || lastNumber(state, EVENTS, logOf(prefix)) === 0) return;
+  const { log, number = 0, mark } = eventKeyIn(key) ?? {};
+  if (log === undefined || lastNumber(state, EVENTS_TABLE, eventRowsOf(log)) === 0) return;
   if (storedRow(state, key) !== undefined) throw neverChanges(key);
   // A time in seconds has ten digits too, and no log is likely to count that far.
-  const isKept = digits.startsWith("0") && (mark === undefined || restoresIn(state).some((each) => each.mark === mark));
+  const isKept =
+    number < 10 ** (EVENT_DIGITS - 1) && (mark === undefined || restoresIn(state).some((each) => each.mark === mark));
   if (isKept && !before.map(records).has(key))
     throw new RequestError("forbidden", `The key ${key} is kept for an appended record. Choose another key.`);
 }
@@ -80,7 +82,7 @@ export function neverChanges(key: string): RequestError {
  */
 export function withoutEvents(writeSet: WriteSet, before: Reader): { writeSet: WriteSet; skipped: number } {
   const all = writeSet.find(({ name }) => name === records.name);
-  if (all === undefined || before.size(EVENTS) === 0) return { writeSet, skipped: 0 };
+  if (all === undefined || before.size(EVENTS_TABLE) === 0) return { writeSet, skipped: 0 };
   const { name } = all;
   const writes = all.writes.filter(([key]) => !isEvent(before, name, key));
   const removes = all.removes.filter((key) => !isEvent(before, name, key));

@@ -5,49 +5,31 @@
  *
  *     place     time in ms: u48 BE | the number among all events: u32 BE
  *     scope     the first 16 bytes of SHA-256 of a JSON list
- *     EVENTS    prefix | 0 | the number in its log: u32 BE   ->   place | the recorded caller | 0 | mark
+ *     EVENTS    the row of each event, as `event-key.ts` of `wire` lays it out
  *     INDEX     scope | place                                ->   the key of the record
- *
- * A restore can lose events, and their numbers then return. Their keys must not, because programs
- * store them. So each later key ends with the mark of the restore, as in `0000000002-3fa94c1e`.
- * Before the first restore, a row has neither the mark nor the zero before it.
  */
 import type { CryptoSuite } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
-import { concatBytes, fromUtf8, utf8 } from "@sealane/wire";
-import { MARK_CHARS, restores } from "../../base/tables.js";
+import { utf8 } from "@sealane/wire";
+import { EVENTS_TABLE, type EventRow, eventKeyIn, eventRowId, readEventRow } from "@sealane/wire/internal";
+import { restores } from "../../base/tables.js";
 
-export const EVENTS = "sealane.events";
 export const INDEX = "sealane.events.index";
 
-/** A map has at most 2^31 keys. With leading zeros, keys have the order of their numbers. */
-export const DIGITS = 10;
-/** The prefix, the digits and the mark of a key. */
-export const NUMBERED: RegExp = new RegExp(`^(|.*/)(\\d{${DIGITS}})(?:-([0-9a-f]{${MARK_CHARS}}))?$`);
 export const TIME_BYTES = 6;
 export const NUMBER_BYTES = 4;
-export const PLACE_BYTES: number = TIME_BYTES + NUMBER_BYTES;
-const NUMBER_MAX = 2 ** 32 - 1;
 export const SCOPE_BYTES = 16;
 
 export type Hash = Pick<CryptoSuite, "sha256">;
 
 /** Undefined unless an event has exactly this key. */
-export function storedRow(state: Reader, key: string) {
-  const [, prefix, digits, mark] = NUMBERED.exec(key) ?? [];
-  if (prefix === undefined || Number(digits) > NUMBER_MAX) return undefined;
-  const id = concatBytes(logOf(prefix), bigEndian(Number(digits), NUMBER_BYTES));
-  const row = state.get(EVENTS, id);
-  if (row === undefined) return undefined;
-  const rest = fromUtf8(row.slice(PLACE_BYTES));
-  const hasMark = rest.at(-MARK_CHARS - 1) === "\0";
-  if (mark !== (hasMark ? rest.slice(-MARK_CHARS) : undefined)) return undefined;
-  return { id, row, caller: (hasMark ? rest.slice(0, -MARK_CHARS - 1) : rest) || undefined };
-}
-
-/** No prefix has a control character, so the logs `a/` and `a/b/` stay apart. */
-export function logOf(prefix: string): Uint8Array {
-  return utf8(`${prefix}\0`);
+export function storedRow(state: Reader, text: string): (EventRow & { readonly id: Uint8Array }) | undefined {
+  const key = eventKeyIn(text);
+  const id = key && eventRowId(key);
+  const value = id && state.get(EVENTS_TABLE, id);
+  if (key === undefined || id === undefined || value === undefined) return undefined;
+  const row = readEventRow(id, value);
+  return row.number === key.number && row.mark === key.mark ? { id, ...row } : undefined;
 }
 
 /** A prefix and a name together can be longer than a key. */

@@ -7,13 +7,13 @@ import type { Reader, Store } from "@sealane/kv";
 import { lastTime } from "@sealane/ledger/append";
 import type { WriteSet } from "@sealane/wire";
 import type { UpgradeState } from "@sealane/wire/api";
+import { EVENTS_TABLE } from "@sealane/wire/internal";
 import { beginWithEnds } from "../../../app/expiry.js";
 import { recordRun } from "../../../app/migration-runs.js";
 import { migrateOn, migrationProgress } from "../../../app/migrations.js";
 import { applicationWrites } from "../../../app/own-writes.js";
 import { Random } from "../../../app/random.js";
 import { withoutEvents } from "../../../app/records/event-rule.js";
-import { EVENTS } from "../../../app/records/event-tables.js";
 import { records } from "../../../app/records/stored.js";
 import { failureText } from "../../../base/errors.js";
 import { formatsIn } from "../../../base/tables.js";
@@ -59,7 +59,7 @@ export function migratorOf({ config: { app, suite, development }, outputs, execu
       let skipped = 0;
       const writeSet = applicationWrites(tx, latest, (all) => {
         const rest = withoutEvents(all, latest);
-        skipped = next.before?.name === records.name ? latest.size(EVENTS) : rest.skipped;
+        skipped = next.before?.name === records.name ? latest.size(EVENTS_TABLE) : rest.skipped;
         return rest.writeSet;
       });
       if (migrationProgress(tx).current === undefined)
