@@ -42,7 +42,8 @@ const OF_METHODS: Readonly<Record<string, Known>> = {
   changes: { prefix: ANY, ...OF_A_RANGE },
 };
 
-const warned = new Set<string>();
+/** The warnings that this process has had. */
+export const warned: Set<string> = new Set();
 
 /** @throws {ClientError} `malformed`. */
 export function refuseUnknown(call: string, options: unknown, known: Known): void {

@@ -162,8 +162,7 @@ test.each([false, true])("an id gives the first event, also after ten years (gat
     { key: keyOf(3, "x/"), txId: expect.any(String) },
     { ...b, unchanged: true },
   ]);
-  // A process gets each warning once.
-  expect(heard).toEqual(gather ? [] : [expect.stringContaining("another value")]);
+  expect(heard).toEqual([expect.stringContaining("another value")]);
   await early.close();
 
   now += 10 * 366 * 86_400_000;

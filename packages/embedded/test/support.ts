@@ -1,6 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { warned } from "@sealane/client/internal";
 import { onTestFinished, vi } from "vitest";
 import { open, openTemporary } from "../src/index.js";
 import { neighbours } from "../src/neighbours.js";
@@ -29,6 +30,7 @@ export async function temporary(options = {}) {
 /** @returns the warnings of the process from now on, until the test ends. */
 export function warnings(): string[] {
   const heard = [];
+  warned.clear(); // Test files share a process, which gets each warning only once.
   const spy = vi.spyOn(process, "emitWarning").mockImplementation((text) => void heard.push(text));
   onTestFinished(() => spy.mockRestore());
   return heard;
