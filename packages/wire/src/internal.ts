@@ -26,6 +26,7 @@ export { callerParts, isCaller } from "./program-caller.js";
 export { isRecoveryName, recoveryName } from "./recovery-name.js";
 export { reservedFor } from "./reserved-caller.js";
 export { withLongEscapes } from "./safe-text.js";
+export { formatSetting, isSetting, parseSetting, type Setting } from "./setting.js";
 export { isStrayFile } from "./stray-files.js";
 export { isDate, isNoRoom, NO_ROOM_CODES } from "./unknown.js";
 export { type UserShell, userShell } from "./user-shell.js";
