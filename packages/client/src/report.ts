@@ -1,5 +1,5 @@
 /** Entry point `@sealane/client/report/internal`, for sibling packages. It is not promised. */
-export { type Anchoring, type Anchors, warnOfLacks } from "./report/anchors.js";
 export { coveringNote, untilStamped } from "./report/covering-note.js";
 export { type FileSource, fileParts } from "./report/file-parts.js";
+export { anchoredProof, anchoringIn, earlierStamps, type OwnLog } from "./report/own-log.js";
 export { makeReport } from "./report/report.js";

@@ -3,19 +3,18 @@
  * copies the writes of every process, and no write waits for it.
  */
 import { stat } from "node:fs/promises";
-import { join, sep } from "node:path";
+import { join, resolve, sep } from "node:path";
 import { performance } from "node:perf_hooks";
 import { clearInterval, setInterval } from "node:timers";
 import { NODE_FILES } from "@sealane/node/embedded/internal";
-import { ensureRecoveryFile, FolderBackup } from "@sealane/operate/folder-backup/internal";
+import { ensureRecoveryFile, FolderBackup, noteSettings } from "@sealane/operate/folder-backup/internal";
 import type { FileStore } from "@sealane/operate/store";
 import { errorMessage, formatTxId, safeText } from "@sealane/wire";
-import type { Access } from "./access.js";
 import { pause } from "./clocks.js";
 import { FolderError } from "./errors.js";
+import type { Home } from "./home.js";
 import { atIdleEnd } from "./idle-end.js";
 import { inTime } from "./in-time.js";
-import { withKeeper } from "./log-keeper.js";
 
 /** Each step costs requests, and a write should be in the backup within ten seconds. */
 const EVERY_MS = 5_000;
@@ -42,7 +41,7 @@ export interface BackupStatus {
 }
 
 export class Backups {
-  readonly #access: Access;
+  readonly #home: Home;
   readonly #folder: string;
   readonly #backup: FolderBackup;
   readonly #timeoutMs: number;
@@ -65,9 +64,9 @@ export class Backups {
   #logLook: string | undefined;
 
   /** @throws {TypeError} */
-  constructor(access: Access, place: string | FileStore, timeoutMs: number, keepsLog: boolean) {
-    this.#access = access;
-    this.#folder = access.folder.path;
+  constructor(home: Home, place: string | FileStore, timeoutMs: number, keepsLog: boolean) {
+    this.#home = home;
+    this.#folder = home.folder;
     this.#backup = new FolderBackup(this.#folder, place, (text) => this.#warn(`the backup in ${this.#where} ${text}`));
     this.#timeoutMs = timeoutMs;
     this.#logLook = keepsLog ? "" : undefined;
@@ -92,34 +91,42 @@ export class Backups {
     if (found === undefined || found === "fits") return;
     const command = `sealane restore ${quoted(this.#where)} --key ${NODE_FILES.recoveryKey} --data-dir ${quoted(this.#folder)}`;
     const [folder, backup] = [this.#folder, `the backup in ${this.#where}`];
+    const option = this.#home.isNode ? "--backup" : '"backup"';
     const refuse = (text: string) => new FolderError("backup-ahead", `${text} run: ${command}`);
     if (found === "missing")
       throw refuse(
-        `${folder} has no ledger, but ${this.#where} has its backup. To begin a new ledger, give "backup" a new place. To continue from the backup,`,
+        `${folder} has no ledger, but ${this.#where} has its backup. To begin a new ledger, give ${option} a new place. To continue from the backup,`,
       );
     if (found === "older" && (await inTime(this.#backup.hasAllOfFolder(), limitMs, late).catch(() => false)))
       throw refuse(
         `${backup} has all that ${folder} has, and more. That folder is an older copy, or a restored copy has used the place since. ` +
-          'To keep the folder, give "backup" a new place. To continue from the backup, move the folder away and',
+          `To keep the folder, give ${option} a new place. To continue from the backup, move the folder away and`,
       );
     throw refuse(
       `${backup} has another history than ${folder}, and each has entries that the other lacks. Another ledger has used the place, ` +
-        'such as a restored copy of this one. To keep the writes of this folder, give "backup" a new place. To lose them, move the folder away and',
+        `such as a restored copy of this one. To keep the writes of this folder, give ${option} a new place. To lose them, move the folder away and`,
     );
   }
 
-  async start(): Promise<void> {
+  /** Leaves in the folder what a restore and a service will need. */
+  async prepareFolder(): Promise<void> {
     const advice = await ensureRecoveryFile(this.#folder).catch(
       (cause: unknown) => `the recovery file of ${this.#folder} cannot be made: ${errorMessage(cause)}`,
     );
-    if (advice !== undefined) process.emitWarning(advice, "Sealane");
+    if (advice !== undefined) this.#home.warn(advice);
+    const place = this.#where.includes("://") ? this.#where : resolve(this.#where);
+    // Without the note, the command that serves the folder asks for the place.
+    await noteSettings(this.#folder, "backup", { place }).catch(() => {});
+  }
+
+  start(): void {
     this.#timer = setInterval(() => void this.#tick(), EVERY_MS).unref();
     this.#awaitIdleEnd();
     void this.keepLog();
   }
 
   async status(): Promise<BackupStatus> {
-    await this.#access.ledger.requireFiles();
+    await this.#home.requireFiles();
     await this.#keeping;
     await this.#lookAgain();
     const { last, written } = await this.#backup.standing();
@@ -137,10 +144,20 @@ export class Backups {
 
   /** @throws {FolderError} `backup-failed` unless the backup has all that was written until now. */
   async close(): Promise<void> {
+    this.#stopTimers();
+    await this.#finishInTime().finally(() => this.#ending.abort());
+  }
+
+  /** Ends at once, because another node continues the backup. */
+  stop(): void {
+    this.#stopTimers();
+    this.#ending.abort();
+  }
+
+  #stopTimers(): void {
     clearInterval(this.#timer);
     this.#timer = undefined;
     this.#cancelLast?.();
-    await this.#finishInTime().finally(() => this.#ending.abort());
   }
 
   get #where(): string {
@@ -178,8 +195,7 @@ export class Backups {
     const look = found.map((each) => each?.mtimeMs ?? "").join("");
     if (look === this.#logLook) return;
     try {
-      const { keepLog } = await import("@sealane/operate/in-folder/internal");
-      await withKeeper(this.#access, ({ ask }) => keepLog(this.#folder, ask));
+      await this.#home.withLog((log) => log.keep());
       [this.#logLook, this.#logError] = [look, undefined];
     } catch (cause) {
       const what = `the backup in ${this.#where} lacks time stamps of ${this.#folder}: ${errorMessage(cause)}`;
@@ -202,7 +218,7 @@ export class Backups {
   async #finish(signal: AbortSignal): Promise<void> {
     await this.#running;
     for (let wanted = Number.POSITIVE_INFINITY; !signal.aborted; ) {
-      await this.#access.ledger.requireFiles();
+      await this.#home.requireFiles();
       const { written } = await this.#backup.standing();
       // Other processes may continue to write.
       wanted = Math.min(wanted, written);
@@ -241,7 +257,7 @@ export class Backups {
   async #run(wanted: number): Promise<void> {
     this.#lookedMs = performance.now();
     try {
-      await this.#access.ledger.requireFiles();
+      await this.#home.requireFiles();
       if (await this.#backup.run(wanted, this.#ending.signal)) this.#handleWorked();
     } catch (cause) {
       this.#handleFailed(cause);
@@ -279,7 +295,7 @@ export class Backups {
     for (const [each, atMs] of this.#warned) if (nowMs - atMs > REPEAT_MS) this.#warned.delete(each);
     if (this.#warned.has(kind)) return;
     this.#warned.set(kind, nowMs);
-    process.emitWarning(safeText(text), "Sealane");
+    this.#home.warn(safeText(text));
   }
 }
 

@@ -1,5 +1,6 @@
 /** The client of a folder, from `open` to `close`. Each of its promises settles in time. */
 
+import { existsSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type {
@@ -20,6 +21,7 @@ import type { BackupStatus, Backups } from "./backups.js";
 import type { CheckpointOptions, Checkpoints } from "./checkpoints.js";
 import { BACK_MS_MAX, warnOfEarlierClock } from "./clocks.js";
 import { explainOpen, unusable } from "./explain.js";
+import { folderHome } from "./home.js";
 import { inTime } from "./in-time.js";
 import { untilMigrated } from "./migrated.js";
 import { removeTemporary } from "./temporary.js";
@@ -55,11 +57,12 @@ export class FolderClient extends ServiceClient {
   ): Promise<FolderClient> {
     const access: Access = new Access({ ...holding, confirmed: () => client.confirmed });
     const client = new FolderClient(options, access);
-    const checkpoints = given && (await (await import("./checkpoints.js")).Checkpoints.begin(access, given));
+    const home = folderHome(access);
+    const checkpoints = given && (await (await import("./checkpoints.js")).Checkpoints.begin(home, given));
     const backups =
       holding.backup === undefined
         ? undefined
-        : new (await import("./backups.js")).Backups(access, holding.backup, client.#timeoutMs, given === undefined);
+        : new (await import("./backups.js")).Backups(home, holding.backup, client.#timeoutMs, given === undefined);
     try {
       // The start says what is wrong with a folder that cannot be read.
       await backups?.requireSameHistory(await readFolder(holding.folder).then(Boolean, () => true));
@@ -75,8 +78,9 @@ export class FolderClient extends ServiceClient {
     access.isOpen = true;
     checkpoints?.start();
     client.#backups = backups;
-    if (backups !== undefined) await backups.start();
-    else if (holding.isVisitor !== true) await warnOfForgottenBackup(holding.folder);
+    await backups?.prepareFolder();
+    backups?.start();
+    if (backups === undefined && holding.isVisitor !== true) await warnOfForgottenBackup(holding.folder);
     return client;
   }
 
@@ -92,21 +96,23 @@ export class FolderClient extends ServiceClient {
 
   override async proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof> {
     await this.#renewCertificate(options?.timeoutMs);
-    let plain = await super.proof(subject, options);
-    const { change, at, isSelfContained } = plain.facts;
-    // Time stamps and witnesses cover "no change" only through an entry that says so.
-    const needsStatement = (change === undefined || at !== undefined) && !isSelfContained;
-    if (this.#checkpoints !== undefined && options?.record === undefined && needsStatement)
-      plain = await super.proof(subject, { ...options, record: true });
-    const { serviceCertificate = this.serviceCertificate, crypto } = options ?? {};
-    return this.#checkpoints === undefined ? plain : this.#checkpoints.addTo(plain, { serviceCertificate, crypto });
+    if (this.#checkpoints === undefined) return super.proof(subject, options);
+    const { anchoredProof } = await import("@sealane/client/report/internal");
+    const { serviceCertificate = this.serviceCertificate } = options ?? {};
+    const prove = (asked: ProofRequest) => super.proof(subject, asked);
+    return anchoredProof(await this.#checkpoints.ownLog(), prove, { ...options, serviceCertificate });
   }
 
   override async report(options: ReportOptions = {}): ReturnType<ServiceClient["report"]> {
     await this.#renewCertificate(options?.timeoutMs);
-    const { makeReport } = await import("@sealane/client/report/internal");
-    const { earlierStamps } = await import("./folder-log.js");
-    return makeReport(this, options, this.#checkpoints?.anchoring ?? earlierStamps(this.#path));
+    const { anchoringIn, earlierStamps, makeReport } = await import("@sealane/client/report/internal");
+    return makeReport(this, options, async () => {
+      if (this.#checkpoints !== undefined) return anchoringIn(await this.#checkpoints.ownLog());
+      const log = join(this.#path, "log");
+      if (!existsSync(join(log, "timestamps"))) return undefined;
+      const { localLog } = await import("@sealane/operate/in-folder/internal");
+      return earlierStamps(localLog(log), "Give `open` the option `checkpoints`");
+    });
   }
 
   // This client also has a folder to give up, which takes time.

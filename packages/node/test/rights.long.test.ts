@@ -145,7 +145,7 @@ function thievesIn({ trusted, removed, pending, member }: World): readonly Thief
     },
     {
       has: "a trusted node's key",
-      is: ["anybody", "inspector", "recorded", "node"],
+      is: ["anybody", "inspector", "recorded", "node", "owner"],
       tls: selfSigned(trusted.keyPair),
       signer: trusted.keyPair,
       node: trusted,
@@ -209,6 +209,10 @@ async function requestsTo(
     "GET /tx/:txId/entry": { path: `/tx/${committed}/entry` },
     "GET /node/log": { path: "/node/log" },
     "POST /node/log": { path: "/node/log", body: [] },
+    "GET /node/checkpoints": { path: "/node/checkpoints" },
+    "GET /node/checkpoints/file": { path: "/node/checkpoints/file?path=checkpoint" },
+    "GET /node/checkpoints/round": { path: "/node/checkpoints/round?id=1" },
+    "GET /node/backup": { path: "/node/backup" },
     "GET /node/maps": { path: "/node/maps" },
     // `maps.test.ts` checks private maps.
     "GET /node/maps/:map": { path: "/node/maps/public:a" },

@@ -60,6 +60,11 @@ export const CHOOSERS = {
   "dry-run": "image",
   preview: "image",
   embedded: "image",
+  // The key of a log would be in a file.
+  timestamp: "nobody",
+  policy: "nobody",
+  origin: "nobody",
+  backup: "nobody",
   key: "nobody",
   secrets: "nobody",
 } as const satisfies Readonly<Record<string, Chooser>>;

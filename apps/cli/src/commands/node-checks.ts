@@ -11,8 +11,9 @@ import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
 import type { LogLevel } from "../log.js";
 import type { ListenAddress } from "../values.js";
+import { type KeeperFlags, wishesOf } from "./keeper-flags.js";
 
-export interface NodeFlags {
+export interface NodeFlags extends KeeperFlags {
   readonly dataDir: string;
   readonly node?: ListenAddress;
   readonly api?: ListenAddress;
@@ -74,6 +75,7 @@ export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
     throw usageError(`${what}. A plain number counts milliseconds, so write 5s for five seconds`);
   }
   await attestationOptions(flags);
+  await wishesOf(flags);
   const web = webOptions(flags);
   if (web === undefined) return;
   const { checkWebFiles } = await import("../inputs.js");

@@ -14,6 +14,7 @@ import { CliError, usageError } from "../cli-error.js";
 import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
 import { txId } from "../values.js";
+import { hasKeeperFlags } from "./keeper-flags.js";
 import { inputOf } from "./node-checks.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
 import { serviceCertOption } from "./service-options.js";
@@ -87,6 +88,10 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const { ledgerSecrets, serviceCertificate, earlierCertificate } = opening;
   // A folder may have grown into a service since it made its recovery file.
   const isFolder = flags.embedded === true || (parts !== undefined && !hasPorts);
+  if (isFolder && hasKeeperFlags(flags))
+    throw usageError(
+      "this restore makes a folder. Give --timestamp, --policy, --origin and --backup to `sealane start`",
+    );
   const { prepareRestore } = await import("@sealane/operate");
   const prepared = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
   const service = { ...prepared, earlierCertificate };

@@ -1,4 +1,6 @@
 /** Runs a node for each command that starts one, with the flags that they all have. */
+
+import type { Keeper } from "@sealane/embedded/internal";
 import type { Logger, Monitor } from "@sealane/monitor";
 import type { NodeOptions, RunningNode } from "@sealane/node";
 import { NODE_DEFAULTS } from "@sealane/node/defaults";
@@ -20,6 +22,7 @@ import {
   publishedAddress,
   wholeNumber,
 } from "../values.js";
+import { addKeeperOptions, keeperPlan } from "./keeper-flags.js";
 import { attestationOptions, checkNodeFlags, type NodeFlags, webOptions } from "./node-checks.js";
 
 export type { NodeFlags };
@@ -37,7 +40,7 @@ const YEAR_MS = 365 * 24 * 3_600_000;
 
 export function addNodeOptions(command: Command): Command {
   const { electionTimeoutMs, heartbeatMs, snapshotEvery, scrubEveryMs, upgradeAfterMs, replaceAfterMs } = NODE_DEFAULTS;
-  return command
+  command
     .requiredOption(
       "--data-dir <dir>",
       "where the node keeps everything; if it already holds a node, that node continues",
@@ -91,7 +94,8 @@ export function addNodeOptions(command: Command): Command {
       "--archive <dir>",
       "a folder of old ledger files, a backup, or s3://BUCKET/PREFIX, where the node reads what its disk lacks, and from which it repairs damaged files; repeat it for each place",
       paths,
-    )
+    );
+  return addKeeperOptions(command)
     .option("--public", "confirm that an embedded ledger gets ports, although its application lets everyone in")
     .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
@@ -169,10 +173,11 @@ export async function runNode(
   const stopping = new AbortController();
   let stoppedBy: StopSignal | undefined;
   let running: RunningNode | undefined;
+  let keeper: Keeper | undefined;
   const ignoreSignals = io.onStopSignal((signal) => {
     if (stoppedBy !== undefined) io.exit(signalExitCode(signal));
     stoppedBy = signal;
-    const handedOver = running?.handOver() ?? Promise.resolve();
+    const handedOver = (keeper?.finish() ?? Promise.resolve()).then(() => running?.handOver());
     void handedOver.finally(() => stopping.abort());
   });
   try {
@@ -196,10 +201,17 @@ export async function runNode(
     const app = flags.app === undefined ? undefined : await readApp(flags.app);
     const older = await olderProject(flags.app);
     if (older !== undefined) logger.warn({ event: "older-project" }, older);
-    const archives = flags.archive && (await openArchives(flags.archive, attestation !== undefined));
+    const given = flags.archive && (await openArchives(flags.archive, attestation !== undefined));
     const monitor = await openMonitor(flags, logger);
     stopping.signal.addEventListener("abort", () => monitor.stop());
+    const stopMonitor = (cause: unknown): never => {
+      monitor.stop();
+      throw cause;
+    };
     const beginning = await service(resumed);
+    const warnOfKeeper = (text: string): void => logger.warn({ event: "keeper" }, `${text.replace(/\.$/, "")}.`);
+    const plan = await keeperPlan(flags, !resumed && beginning.type === "new", warnOfKeeper).catch(stopMonitor);
+    const archives = plan?.archive === undefined ? given : [...(given ?? []), plan.archive];
     const node = await startNode({
       ...nodeOptions(flags, resumed),
       service: beginning,
@@ -210,11 +222,9 @@ export async function runNode(
       ...(app && { app }),
       ...(web && { web }),
       ...(attestation && { attestation }),
-    }).catch((cause: unknown) => {
-      monitor.stop();
-      throw cause;
-    });
+    }).catch(stopMonitor);
     running = node;
+    keeper = plan && new (await import("@sealane/embedded/internal")).Keeper(plan, node);
     monitor.watch(node);
     node.retired.then(
       () => logger.warn({ event: "removed" }, `the service has removed node ${node.nodeId}. You can stop it now.`),
@@ -252,7 +262,9 @@ export async function runNode(
     const isFirst = !resumed && beginning.type === "new";
     await Promise.race([announce(io, flags, node, monitor.url, { resumed, isFirst, isRecovery }), node.closed]);
     await node.closed;
+    await keeper?.close();
   } catch (error) {
+    await keeper?.close().catch(() => {}); // The first error says why the command has failed.
     if (stoppedBy !== undefined && errorCode(error) === "aborted") return;
     throw error;
   } finally {

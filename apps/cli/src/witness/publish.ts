@@ -4,12 +4,13 @@ import { type PublisherMonitor, startPublisherMonitor } from "@sealane/monitor";
 import { openPublisher, type Round } from "@sealane/operate";
 import { base64, errorCode } from "@sealane/wire";
 import { CliError, usageError } from "../cli-error.js";
-import { readServicePem, readText } from "../inputs.js";
+import { readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
 import { Repeats, repeatEvery } from "../repeats.js";
 import { sentenceOf } from "../sentence.js";
 import type { ListenAddress } from "../values.js";
 import { type AuthorityFlags, authoritiesOf } from "./authorities.js";
+import { readPolicyText } from "./policy-file.js";
 
 const NEW_ORIGIN =
   "If a restore has lost published entries, tell your verifiers, and begin a new log with another --origin, --state-dir and place. With --former-log, it keeps the time stamps of this one";
@@ -37,7 +38,7 @@ export interface PublishFlags extends AuthorityFlags {
  */
 export async function publish(io: Io, target: string, flags: PublishFlags): Promise<void> {
   if (flags.monitor !== undefined && flags.every === undefined) throw usageError("--monitor needs --every");
-  const policy = await readPolicy(flags.policy);
+  const policy = parsePolicy(flags.policy === undefined ? "quorum none" : await readPolicyText(flags.policy));
   for (const name of policy.unsupported ?? [])
     io.warnLine(`sealane: the witness ${name} is not asked, and does not count. Only Ed25519 keys can be checked.`);
   const timestamp = await authoritiesOf(flags);
@@ -72,14 +73,6 @@ export async function publish(io: Io, target: string, flags: PublishFlags): Prom
 
 function lacksTimestamp(round: Round | undefined): boolean {
   return round?.timestamps?.some(({ type }) => type === "failed") === true;
-}
-
-async function readPolicy(path: string | undefined): Promise<WitnessPolicy> {
-  const policy = parsePolicy(path === undefined ? "quorum none" : await readText(path, "the policy"));
-  const bad = policy.witnesses.find(({ url }) => url === undefined || !URL.canParse(url));
-  if (bad !== undefined)
-    throw new CliError(`the policy has no valid address for the witness ${bad.name}. Add it after the key`);
-  return policy;
 }
 
 async function openMonitor(io: Io, { monitor: listen }: PublishFlags, policy: WitnessPolicy) {

@@ -30,6 +30,8 @@ export interface Anchoring {
   readonly policy: WitnessPolicy | undefined;
   /** Set if others publish the log. It says how the end of a report gets a time stamp then. */
   readonly advice?: string;
+  /** After a failover, another copy of the log answers. Then the search begins again. Default: 1. */
+  readonly attempts?: number | undefined;
   /** @returns undefined if the file is to stay as it is. */
   find(file: () => FileContent): Promise<Anchors | undefined>;
 }
@@ -74,11 +76,12 @@ export function warnOfLacks(
 /** It yields nothing before the verifier has accepted the whole new file. */
 export async function* anchored(
   plain: AsyncIterable<Uint8Array>,
-  { policy, find, advice: forStamps }: Anchoring,
+  { policy, find, advice: forStamps, attempts = 1 }: Anchoring,
   trust: Trust,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<Uint8Array, void> {
-  const [first, second] = [new Spool(signal), new Spool(signal)];
+  const first = new Spool(signal);
+  let second = new Spool(signal);
   const explain = (cause: unknown): never => {
     throwIfAborted(signal);
     if (cause instanceof ClientError) throw cause;
@@ -86,11 +89,22 @@ export async function* anchored(
     const advice = "After a restore, begin a new log. Otherwise try again, or give `checkpoints: false`";
     throw new ClientError("unreachable", `${message}. ${advice}`, { retryable: true, cause });
   };
+  const anchor = async (left: number): Promise<Anchors | undefined> => {
+    try {
+      const found = await find(() => first.read());
+      if (found !== undefined) await second.fill(addWitnesses(first.read(), found.log, found.note, found.timestamps));
+      return found;
+    } catch (cause) {
+      if (left === 1 || cause instanceof ClientError) throw cause;
+      await second.close();
+      second = new Spool(signal);
+      return anchor(left - 1);
+    }
+  };
   try {
     await first.fill(plain);
-    const found = await find(() => first.read()).catch(explain);
+    const found = await anchor(attempts).catch(explain);
     if (found === undefined) return yield* first.read();
-    await second.fill(addWitnesses(first.read(), found.log, found.note, found.timestamps)).catch(explain);
     await first.close();
     const { error } = await verify(second.read(), {
       ...trust,

@@ -49,8 +49,8 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   readonly endpoint?: string | undefined;
   /**
    * Adds the time stamps of a published log, from `openLogSource` of `@sealane/operate/store`. With
-   * the text of a policy, it waits up to `timeoutMs` for its witnesses, or else five minutes. An
-   * embedded ledger uses its own log, unless this is false.
+   * the text of a policy, it waits up to `timeoutMs` for its witnesses, or else five minutes. A
+   * folder, or a service that publishes a log itself, uses its own one unless this is false.
    */
   readonly checkpoints?: { readonly log: LogSource; readonly policy?: string | undefined } | false | undefined;
   /**

@@ -3,7 +3,7 @@
 import { describeExport } from "@sealane/receipt/audit";
 import { isTimeZone, isUnusedPrefix, RECORDS_MAP } from "@sealane/verify/internal";
 import { quoted } from "@sealane/verify/parts";
-import { callOptionsOf } from "../call-options.js";
+import { type CallOptions, callOptionsOf } from "../call-options.js";
 import { malformed } from "../errors.js";
 import { requirePeriod, textsIn } from "../events.js";
 import type { Client } from "../interface.js";
@@ -16,6 +16,7 @@ import { Proofs } from "../proofs.js";
 import { type Anchoring, anchored, publishedLog } from "./anchors.js";
 import { fileParts } from "./file-parts.js";
 import type { ReportOptions, ReportStream } from "./options.js";
+import { servedAnchoring } from "./served-log.js";
 
 const TEXT_CHARS_MAX = 200;
 const NO_CALLERS =
@@ -25,8 +26,12 @@ const OPTIONS: Known<ReportOptions> = {
   ...{ endpoint: ANY, checkpoints: ANY, onPage: ANY, ...OF_TRUST, ...OF_A_CALL },
 };
 
-/** @param own - The log of an embedded ledger. @throws {ClientError} */
-export async function makeReport(client: Client, options: ReportOptions, own?: Anchoring): Promise<ReportStream> {
+/** @param ownLog - Finds the log that the ledger publishes itself. @throws {ClientError} */
+export async function makeReport(
+  client: Client,
+  options: ReportOptions,
+  ownLog: (client: Client, call: CallOptions) => Promise<Anchoring | undefined> = servedAnchoring,
+): Promise<ReportStream> {
   refuseUnknown("report", options, OPTIONS);
   const { from: since = new Date(0), to, prefix, title, issuer, timeZone, endpoint, checkpoints, signal } = options;
   requirePeriod(since, to);
@@ -35,18 +40,20 @@ export async function makeReport(client: Client, options: ReportOptions, own?: A
     throw malformed(`"title" and "issuer" have 1 to ${TEXT_CHARS_MAX} characters`);
   if (timeZone !== undefined && !isTimeZone(timeZone))
     throw malformed('"timeZone" must be the name of a time zone, such as "Europe/Berlin"');
-  let anchoring = checkpoints === false ? undefined : own;
-  if (checkpoints !== undefined && checkpoints !== false) anchoring = publishedLog(checkpoints, options);
-  // Time stamps and witnesses cover "complete" only through an entry that says so.
-  const isAnchoredNow = anchoring !== undefined && (anchoring.policy !== undefined || anchoring.advice === undefined);
-  const { record = isAnchoredNow, callers = false, onPage = warnOfLimits } = options;
+  const { callers = false, onPage = warnOfLimits } = options;
   if (typeof onPage !== "function") throw malformed('"onPage" must be a function');
-  if (!record && anchoring?.policy !== undefined)
-    throw malformed('witnesses sign only what the ledger records. Leave out "record"');
-
   const call = callOptionsOf(options);
   if (endpoint === undefined && call.as !== undefined)
     throw malformed('a report has the changes of all callers. Leave out "as"');
+
+  let anchoring = checkpoints === undefined ? await ownLog(client, call) : undefined;
+  if (checkpoints !== undefined && checkpoints !== false) anchoring = publishedLog(checkpoints, options);
+  // Time stamps and witnesses cover "complete" only through an entry that says so.
+  const isAnchoredNow = anchoring !== undefined && (anchoring.policy !== undefined || anchoring.advice === undefined);
+  const { record = isAnchoredNow } = options;
+  if (!record && anchoring?.policy !== undefined)
+    throw malformed('witnesses sign only what the ledger records. Leave out "record"');
+
   const trust = trustOf(client, options);
   const proofs = new Proofs(client, trust);
   const until = await endOfPeriod(client, trust, { ...call, until: to }, realClock);

@@ -20,7 +20,7 @@ export type Sender =
   | "recorded"
   /** Anyone whom the application accepts. Its handlers decide. */
   | "user"
-  /** A program that has an embedded ledger open. A node with ports refuses everybody. */
+  /** A program that has an embedded ledger open. If the node has ports, only a trusted node. */
   | "owner"
   /** A member of the consortium. The signature in the body proves it. */
   | "member"
@@ -98,8 +98,13 @@ export const SERVICE_ROUTES = {
   "GET /node/maps/:map/history": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /node/maps/:map/changes": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   /** The key, the checkpoint and the time stamps of a folder's log, as its ledger keeps them. */
-  "GET /node/log": { sender: "owner", ways: ["client"], cost: "memory" },
-  "POST /node/log": { sender: "owner", ways: ["client"], cost: "memory" },
+  "GET /node/log": { sender: "owner", ways: ["client", "forwarded"], cost: "memory" },
+  "POST /node/log": { sender: "owner", ways: ["client", "forwarded"], cost: "memory" },
+  /** The log that the nodes publish, and their backup. The keeper of the primary answers. */
+  "GET /node/checkpoints": { sender: "inspector", ways: ["client", "forwarded"], cost: "memory" },
+  "GET /node/checkpoints/file": { sender: "inspector", ways: ["client", "forwarded"], cost: "files" },
+  "GET /node/checkpoints/round": { sender: "inspector", ways: ["client", "forwarded"], cost: "entry" },
+  "GET /node/backup": { sender: "inspector", ways: ["client", "forwarded"], cost: "files" },
   "GET /openapi.json": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /node/quotes": { sender: "anybody", ways: ["client", "web"], cost: "memory" },
   "GET /node/quotes/self": { sender: "anybody", ways: ["client", "web"], cost: "memory" },

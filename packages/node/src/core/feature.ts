@@ -108,8 +108,12 @@ export type Handler = Pick<GuardedRoute, "parameters"> &
         run(request: RoutedRequest, nowMs: number): object;
         headers?(): Readonly<Record<string, string>>;
       }
-    /** Answers on this node, now or in a later turn. */
-    | { readonly type: "later"; run(request: RoutedRequest, client: WaitingClient, nowMs: number): void }
+    /** Answers now or in a later turn. It runs on this node, unless it `isForPrimary`. */
+    | {
+        readonly type: "later";
+        readonly isForPrimary?: true;
+        run(request: RoutedRequest, client: WaitingClient, nowMs: number): void;
+      }
   );
 
 export interface WaitingClient {

@@ -26,6 +26,8 @@ import { attestation } from "./features/attestation/attestation.js";
 import { governance } from "./features/governance/governance.js";
 import { history } from "./features/history/history.js";
 import { holdings } from "./features/holdings/holdings.js";
+import { keeper } from "./features/keeper/keeper.js";
+import { type KeptHead, keptHead } from "./features/keeper/kept-log.js";
 import { maps } from "./features/maps/maps.js";
 import { type Membership, membership } from "./features/membership/membership.js";
 import { proofs } from "./features/proofs/proofs.js";
@@ -113,6 +115,7 @@ export class NodeCore {
       this.#upgrades,
       holdings(parts, held),
       proofs(parts, questions),
+      keeper(parts),
       questions,
       history(parts, questions),
       maps(parts, questions),
@@ -262,6 +265,11 @@ export class NodeCore {
   /** Which releases the nodes run. Only the primary knows those of others. */
   get upgrade(): UpgradeState {
     return this.#upgrades.state();
+  }
+
+  /** @internal What is committed of the log and of its settings, for the keeper of this node. */
+  get keptHead(): KeptHead {
+    return keptHead(this.#log.store.read("committed"));
   }
 
   get vitals(): Vitals {

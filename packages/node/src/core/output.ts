@@ -5,6 +5,7 @@ import type { RespondOutput } from "../base/request.js";
 import type { FetchKeysOutput } from "./features/application/issuer-keys.js";
 import type { FetchPastOutput } from "./features/holdings/backfill.js";
 import type { SkipAheadOutput } from "./features/holdings/skip-ahead.js";
+import type { AskKeeperOutput } from "./features/keeper/keeper.js";
 import type { InquireOutput } from "./features/membership/inquiry.js";
 import type { SnapshotCommittedOutput } from "./features/proofs/proofs.js";
 import type { CheckOutput, ReadOutput } from "./log/entry-reads.js";
@@ -30,6 +31,7 @@ export type Output =
   | RespondOutput
   | SessionOutput
   | FetchKeysOutput
+  | AskKeeperOutput
   | MilestoneOutput
   | EventOutput
   /** Nothing is left to do. Hand in a `tick` at this time, if no other input comes before. */

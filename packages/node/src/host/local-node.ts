@@ -17,6 +17,7 @@ import { apiHandlers } from "./api/host-routes.js";
 import { NodeRecord } from "./directory/node-record.js";
 import type { LostChunkError } from "./directory/own-files.js";
 import { NodePages, PAGES_FILE, unlessLostPage } from "./directory/page-storage.js";
+import { KeeperLine } from "./keeper-line.js";
 import { NodeHost } from "./node-host.js";
 import type { NodePorts, PortHandlers } from "./ports.js";
 import { quietError } from "./protected/outline.js";
@@ -61,6 +62,7 @@ export class LocalNode implements RunningNode {
   readonly ready = this.#ready.promise;
   readonly retired = this.#retired.promise;
   readonly closed = this.#closed.promise;
+  readonly keeperLine = new KeeperLine(() => this.#host);
   /** Ends when no start uses the directory. A node that stops keeps the directory until then. */
   #starting: Promise<unknown> = Promise.resolve();
   #host: NodeHost | undefined;
@@ -282,6 +284,7 @@ export class LocalNode implements RunningNode {
       else this.#fail(error);
     });
     this.#host = host;
+    host.onQuestion = (asked) => void this.keeperLine.carryOut(asked, host);
     void host.ready.promise.then(this.#ready.resolve);
     void host.retired.promise.then(() => this.#noteRetired(host));
     this.#scrubIndexes(beginning, host).catch(this.#fail);
@@ -427,4 +430,9 @@ function pendingState(nodeId: NodeId, uptimeMs: number): NodeState {
     snapshots: { last: seqno(0), problem: null },
     uptimeMs,
   };
+}
+
+/** @returns undefined for the node of another copy of this package. */
+export function keeperLineOf(node: RunningNode): KeeperLine | undefined {
+  return node instanceof LocalNode ? node.keeperLine : undefined;
 }

@@ -11,6 +11,7 @@ import type { NodeState } from "@sealane/wire/api";
 import { RequestError, stopping } from "../base/errors.js";
 import { type Answer, type ClientConnection, type ClientRequest, refusal } from "../base/request.js";
 import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
+import type { AskKeeperOutput } from "../core/features/keeper/keeper.js";
 import type { Input } from "../core/input.js";
 import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
@@ -43,6 +44,8 @@ export class NodeHost {
   readonly retired = new Deferred<void>();
   /** Called when the node is so far behind that it wants a snapshot. */
   onFarBehind: (wanted: SkipAheadOutput) => void = () => {};
+  /** Called when a client has a question for the keeper. */
+  onQuestion: (asked: AskKeeperOutput) => void = () => {};
   readonly #site: SiteWithPeers;
   readonly #clock: Clock;
   readonly #ports: NodePorts;
@@ -395,6 +398,9 @@ export class NodeHost {
         break;
       case "fetch-keys":
         this.#issuers.get(output.issuer)?.fetchNow();
+        break;
+      case "ask-keeper":
+        this.onQuestion(output);
         break;
       case "ready":
         this.#isReady = true;

@@ -30,6 +30,7 @@ import { stoppable } from "../stoppable.js";
 import { makeNoteFolder, notePath, readNote, writeNote } from "./notes.js";
 
 export { ensureRecoveryFile, folderKeyProblem, putKeysBack, type RecoveryParts } from "./recovery-file.js";
+export { noteSettings } from "./settings-notes.js";
 
 /** A whole run notices files that the backup has lost, and copies the newest snapshot. */
 const WHOLE_RUN_EVERY_MS = 24 * 3_600_000;
@@ -110,6 +111,11 @@ export class FolderBackup {
     if (theirs === undefined || own === undefined) return "fits";
     // A flipped bit changes only one of the two, and must not keep the folder closed.
     return theirs.some((part, index) => equalBytes(part, own[index] ?? new Uint8Array())) ? "fits" : "other";
+  }
+
+  /** Whether the place has no backup at all. @throws the errors of the store. */
+  async isEmpty(): Promise<boolean> {
+    return (await this.store.list([PREFIX.checkpoint])).length === 0;
   }
 
   /** Whether a restore would bring back the last entry of the folder, and so all before it. */
@@ -195,7 +201,7 @@ export class FolderBackup {
   async #runWhole(before: Progress | undefined, cursor: number | undefined, signal: AbortSignal): Promise<void> {
     const [dataDir, beganMs] = [this.#dataDir.path, Date.now()];
     const seen = this.#seen;
-    const wasLost = before !== undefined && (await this.store.list([PREFIX.checkpoint])).length === 0;
+    const wasLost = before !== undefined && (await this.isEmpty());
     if (wasLost) this.#onWarning("was gone, and begins again. Check that its disk is mounted");
     const done = await backUpTo(systemEnvironment, this.store, { dataDir, snapshotsKept: SNAPSHOTS_KEPT, signal });
     for (const warning of done.warnings ?? []) this.#onWarning(`has a small fault: ${warning}`);

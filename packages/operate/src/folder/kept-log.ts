@@ -27,12 +27,18 @@ import { logPlace } from "../store/log-place.js";
 import { notePath, readNote, writeNote } from "./notes.js";
 
 const NOTE = "log.note";
-/** The rows of time stamps follow the rows `checkpoint` and `key`, in the order of their times. */
+/** The rows of time stamps follow all other rows, in the order of their times. */
 const STAMP = "stamp/";
 /** A request may have 1 MiB, and the last row of a batch may add a fifth of that. */
 const BATCH_CHARS = 256 * 1024;
 
-/** `call` of a client of the folder. */
+/**
+ * A later row may have an earlier time, because the clocks of an authority and of a node may differ
+ * by five minutes in each direction.
+ */
+const DISORDER_MS_MAX = 15 * 60_000;
+
+/** `call` of a client of the folder, or a request of the node itself. */
 export type AskNode = (
   endpoint: "GET /node/log" | "POST /node/log",
   request: { readonly query?: { readonly after: string }; readonly body?: unknown },
@@ -65,8 +71,11 @@ export async function quietSizes(folder: string): Promise<Quiet | undefined> {
   return kept?.quietSize === undefined ? undefined : { from: kept.size, to: kept.quietSize };
 }
 
-/** Writes into the ledger what it lacks of the log. */
-export async function keepLog(folder: string, ask: AskNode): Promise<void> {
+/**
+ * Writes into the ledger what it lacks of the log.
+ * @param hasOwnKey - False for a node of a service, which takes its key from the ledger.
+ */
+export async function keepLog(folder: string, ask: AskNode, hasOwnKey = true): Promise<void> {
   const found = await unkept(folder);
   if (found === undefined) return;
   const { place, note, stamps, now, newer } = found;
@@ -75,7 +84,7 @@ export async function keepLog(folder: string, ask: AskNode): Promise<void> {
   const key = await readFile(join(folder, "publisher", "log.private.key"), "utf8").catch(unlessMissing);
   // The checkpoint comes first, so that each part of the ledger has a log that covers its stamps.
   let batch: Row[] = [{ name: "checkpoint", text: note }];
-  if (key !== undefined && newer === undefined) batch.push({ name: "key", text: key });
+  if (key !== undefined && newer === undefined && hasOwnKey) batch.push({ name: "key", text: key });
   for (const stamp of newer ?? stamps.filter((each) => !has.has(rowName(each)))) {
     if (batch.reduce((chars, { text }) => chars + text.length, 0) > BATCH_CHARS) {
       await ask("POST /node/log", { body: batch });
@@ -99,7 +108,7 @@ async function unkept(folder: string) {
   const note = fromUtf8(file);
   const { origin, size } = parseCheckpoint(note);
   const lastStamp = stamps.map(rowName).sort().at(-1) ?? "";
-  const now: Kept = { origin, size, signatures: note.split("\n\u2014 ").length - 1, stamps: stamps.length, lastStamp };
+  const now: Kept = { origin, size, signatures: signaturesOf(note), stamps: stamps.length, lastStamp };
   const kept = await readNote<Kept>(notePath(folder, NOTE));
   const later = stamps.filter((each) => rowName(each) > (kept?.lastStamp ?? ""));
   if (kept?.origin !== origin || kept.stamps + later.length !== stamps.length) return { place, note, stamps, now };
@@ -144,28 +153,47 @@ export async function bringLogBack(folder: string, ask: AskNode, origin?: string
   }
 }
 
-function logIn(folder: string): LogPlace {
+/** Gives the log of a node the time stamps that other nodes have written into the ledger. */
+export async function fetchTimestamps(folder: string, ask: AskNode, note: string): Promise<void> {
+  const place = logIn(folder);
+  const before = await loggedTimestamps(place);
+  const timeMs = Math.max(0, (before.at(-1)?.timeMs ?? 0) - DISORDER_MS_MAX);
+  const added = await putTimestampsBack(place, stampsOf(ask, rowName({ timeMs, name: "" })), before);
+  if (added.length === 0) return;
+  // Without this note, the next round of this node would write them all into the ledger again.
+  const kept = before.length === 0 ? undefined : await readNote<Kept>(notePath(folder, NOTE));
+  const lastStamp = [kept?.lastStamp ?? "", ...added.map(rowName)].sort().at(-1) ?? "";
+  const { origin, size } = parseCheckpoint(note);
+  const stamps = (kept?.stamps ?? 0) + added.length;
+  await writeNote(notePath(folder, NOTE), { origin, size, signatures: signaturesOf(note), stamps, lastStamp });
+}
+
+function signaturesOf(note: string): number {
+  return note.split("\n\u2014 ").length - 1;
+}
+
+export function logIn(folder: string): LogPlace {
   return logPlace(directoryStore(join(folder, "log")));
 }
 
-function rowName({ timeMs, name }: Logged): string {
+function rowName({ timeMs, name }: Pick<Logged, "timeMs" | "name">): string {
   return `${STAMP}${`${timeMs}`.padStart(15, "0")}/${name}`;
 }
 
-async function* stampsOf(ask: AskNode): AsyncGenerator<Logged & StampFiles, void> {
-  for await (const row of rowsOf(ask)) {
+async function* stampsOf(ask: AskNode, after = STAMP): AsyncGenerator<Logged & StampFiles, void> {
+  for await (const row of rowsOf(ask, after)) {
     // Only `keepLog` writes these rows.
     const { text, token, fork, ...stamp } = JSON.parse(row.text) as Logged & Record<keyof StampFiles, string>;
     yield { ...stamp, text: utf8(text), token: fromBase64(token), fork: stamp.isFork ? fromBase64(fork) : undefined };
   }
 }
 
-async function* rowsOf(ask: AskNode): AsyncGenerator<Row, void> {
-  for (let rows = await pageAfter(ask, STAMP); rows.length > 0; rows = await pageAfter(ask, rows.at(-1)?.name ?? ""))
+async function* rowsOf(ask: AskNode, after = STAMP): AsyncGenerator<Row, void> {
+  for (let rows = await pageAfter(ask, after); rows.length > 0; rows = await pageAfter(ask, rows.at(-1)?.name ?? ""))
     yield* rows;
 }
 
-async function pageAfter(ask: AskNode, after: string): Promise<readonly Row[]> {
+export async function pageAfter(ask: AskNode, after: string): Promise<readonly Row[]> {
   // The answer comes from the folder's own node.
   return fieldsOf(await ask("GET /node/log", { query: { after } })).rows as readonly Row[];
 }

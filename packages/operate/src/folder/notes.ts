@@ -21,10 +21,12 @@ export async function readNote<T>(path: string): Promise<T | undefined> {
   return digest === digestOf(json) ? (JSON.parse(json) as T) : undefined;
 }
 
-export async function writeNote(path: string, note: object): Promise<void> {
+/** @param mode - For a note with a secret. */
+export async function writeNote(path: string, note: object, mode?: number): Promise<void> {
   const json = JSON.stringify(note);
   await makeNoteFolder(dirname(path));
-  await writeFile(`${path}.new`, `${digestOf(json)}\n${json}\n`);
+  await writeFile(`${path}.new`, `${digestOf(json)}\n${json}\n`, { mode });
+  if (mode !== undefined) await handOver(`${path}.new`);
   await rename(`${path}.new`, path).catch((error: unknown) => {
     if (errorCode(error) !== "ENOENT") throw error; // Another process has written the same note.
   });

@@ -354,6 +354,9 @@ export class SimulatedHost {
         // A simulation has no issuers. A test gives their keys to `handleIssuerKeys`.
         case "fetch-keys":
           break;
+        // It has no keeper either, so the request ends at its deadline.
+        case "ask-keeper":
+          break;
         case "wait":
           this.#untilMs = output.untilMs;
           this.#world.observer?.handleTurn(this.#node);

@@ -92,14 +92,26 @@ export async function keepTimestamps(
   await writeIndexes(place, all);
 }
 
-/** Fills a log that has lost all its time stamps. */
-export async function putTimestampsBack(place: LogPlace, stamps: AsyncIterable<Logged & StampFiles>): Promise<void> {
-  const all: Logged[] = [];
+/**
+ * Gives a log the time stamps that it has lost, or that another copy of it has got.
+ * @param before - Those that it has. A name that is among them keeps its files.
+ * @returns those that were added.
+ */
+export async function putTimestampsBack(
+  place: LogPlace,
+  stamps: AsyncIterable<Logged & StampFiles>,
+  before: readonly Logged[] = [],
+): Promise<Logged[]> {
+  const names = new Set(before.map(({ name }) => name));
+  const added: Logged[] = [];
   for await (const { text, token, fork, ...stamp } of stamps) {
+    if (names.has(stamp.name)) continue;
+    names.add(stamp.name);
     await writeFiles(place, stamp.name, { text, token, fork });
-    all.push(stamp);
+    added.push(stamp);
   }
-  if (all.length > 0) await writeIndexes(place, all);
+  if (added.length > 0) await writeIndexes(place, [...before, ...added]);
+  return added;
 }
 
 async function writeIndexes(place: LogPlace, all: readonly Logged[]): Promise<void> {

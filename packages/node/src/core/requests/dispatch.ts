@@ -22,6 +22,7 @@ import {
 import type { Way } from "../../base/rights.js";
 import { hasDotSegment, nameOf, parseTarget, type Router } from "../../base/routing.js";
 import type { Feature, Listeners, Route, Waiting } from "../feature.js";
+import { nodeInfos } from "../state/tables.js";
 import type { Lane } from "./call-queue.js";
 import { CommitWaiters } from "./commit-waiters.js";
 import { inspectorCheck } from "./inspectors.js";
@@ -192,29 +193,35 @@ export class Dispatch implements Feature {
     const { route, input, path } = this.#route(request, from);
     const requireRight = (): void => {
       if (route.right.sender === "inspector") this.#requireInspector(input, path, nowMs);
-      if (route.right.sender === "owner" && config.isEmbedded !== true)
-        throw new RequestError("forbidden", "Only a program that has opened a folder may ask this.");
+      if (route.right.sender === "owner" && config.isEmbedded !== true && !this.#isTrusted(input.node))
+        throw new RequestError("forbidden", "Only a node, or a program that has opened a folder, may ask this.");
     };
     requireRight();
     if (route.type === "read") refuseBody(input.body); // now, because a read that waits would keep it
     if (route.type === "local")
       answer({ ...jsonAnswer(200, route.run(input, nowMs)), ...(route.headers && { headers: route.headers() }) });
-    else if (route.type === "later") {
+    else if (route.type === "later" && (!route.isForPrimary || log.standing.role === "primary")) {
       route.run(input, { id: request.id, remoteAddress: request.remoteAddress, answer, requireRight }, nowMs);
     } else if (route.type === "read" && isSerializable(input.query)) execution.read(route, input, answer, nowMs);
     else if (log.standing.role !== "primary") {
       if (from !== undefined) throw primaryChanged();
       // The primary cannot check what a client proved to this node in TLS. So this node forwards
       // only its own requests and those without a client certificate.
-      const mayForward = route.right.sender === "node" ? input.node === config.id : !input.callerCertificate;
+      const mayForward = isForNodes(route) ? input.node === config.id : !input.callerCertificate;
       if (mayForward) forwarder.forward(request, answer, nowMs);
       else if (hasDotSegment(path)) throw malformed(NO_REDIRECT);
       else answer(forwarder.redirect(request.path));
     } else if (route.type === "read") {
       const { id } = request;
       execution.readNewest(route, input, answer, nowMs, (read) => this.#intake.resume(lane, id, read, answer));
-    } else if (route.right.cost !== "signature") this.#writes.write(route, input, { answer, executed }, nowMs);
-    else this.#writeSigned(route, input, { answer, executed }, nowMs);
+    } else if (route.type === "write") {
+      if (route.right.cost === "signature") this.#writeSigned(route, input, { answer, executed }, nowMs);
+      else this.#writes.write(route, input, { answer, executed }, nowMs);
+    }
+  }
+
+  #isTrusted(id: NodeId | undefined): boolean {
+    return id !== undefined && this.#parts.log.store.read("latest").map(nodeInfos).get(id)?.status === "Trusted";
   }
 
   /** The write waits with a copy of its body, because that of a call keeps the whole message. */
@@ -246,10 +253,13 @@ export class Dispatch implements Feature {
     if ((callerCertificate?.length ?? 0) > CERTIFICATE_BYTES_MAX)
       throw new RequestError("too-large", LARGE_CERTIFICATE);
     refuseIgnored(route, asked, lists, headers);
-    const node =
-      right.sender === "node" ? (from ?? (callerCertificate && callers.of(callerCertificate).id)) : undefined;
+    const node = isForNodes(route) ? (from ?? (callerCertificate && callers.of(callerCertificate).id)) : undefined;
     const query = request.from === undefined ? asked : { ...asked, from: `${request.from}` };
     const target = `${method} ${request.path}`;
     return { route, path, input: { target, params, query, lists, headers, body, callerCertificate, node } };
   }
+}
+
+function isForNodes({ right }: Route): boolean {
+  return right.sender === "node" || right.sender === "owner";
 }

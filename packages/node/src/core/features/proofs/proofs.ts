@@ -11,7 +11,6 @@ import { guard } from "../../../base/request.js";
 import type { Feature } from "../../feature.js";
 import type { Questions } from "../../past/questions.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { keptLogRoutes } from "./kept-log.js";
 import { serviceSigner } from "./proof-question.js";
 import { Receipts } from "./receipts.js";
 import { statementDesk } from "./statement-desk.js";
@@ -36,7 +35,6 @@ export function proofs(parts: NodeParts<SnapshotCommittedOutput>, questions: Que
     waiting: [receipts],
     routes: {
       ...vouchingRoutes(parts, questions),
-      ...keptLogRoutes,
       "PUT /node/statement": statementDesk(parts),
       "GET /tx/:txId/receipt": {
         type: "later",

@@ -1,0 +1,96 @@
+/** The flags with which the nodes of a log get time stamps, ask witnesses and make backups. */
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
+import type { Plan, Wishes } from "@sealane/embedded/internal";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
+import type { Command } from "commander";
+import { moduleOf } from "../app.js";
+import { usageError } from "../cli-error.js";
+import { collect } from "../values.js";
+
+const NONE = "none";
+
+export interface KeeperFlags {
+  readonly timestamp?: readonly string[];
+  readonly policy?: string;
+  readonly origin?: string;
+  readonly backup?: string;
+}
+
+/** What a keeper must know of the other flags of its node. */
+interface Flags extends KeeperFlags {
+  readonly app?: string;
+  readonly attestation?: string;
+  readonly public?: boolean;
+}
+
+export function addKeeperOptions(command: Command): Command {
+  const kept = "the service keeps it for all nodes, and none ends it (default: as before, or as the folder had it)";
+  return command
+    .option("--timestamp <url>", `a time-stamp authority (RFC 3161); repeat it for several; ${kept}`, collect(String))
+    .option("--policy <file>", `the witnesses to ask, with their addresses; ${kept}`)
+    .option("--origin <name>", "the name of the log that witnesses sign; another name begins a new log")
+    .option("--backup <place>", `keep a backup in a directory that all nodes share, or in s3://BUCKET/PREFIX; ${kept}`);
+}
+
+export function hasKeeperFlags({ timestamp, policy, origin, backup }: KeeperFlags): boolean {
+  return (timestamp ?? policy ?? origin ?? backup) !== undefined;
+}
+
+/** @throws {CliError} if the flags do not fit the node, or the policy cannot be used. */
+export async function wishesOf(flags: Flags): Promise<Wishes> {
+  if (!hasKeeperFlags(flags)) return {};
+  if (!hasKeeper(flags))
+    throw usageError(
+      "--timestamp, --policy, --origin and --backup need a built-in application without attestation. Run `sealane checkpoint publish` and `sealane backup` beside this node",
+    );
+  const { timestamp, policy, origin, backup } = flags;
+  const urls = timestamp?.join() === NONE ? [] : timestamp;
+  if (urls?.some((url) => !URL.canParse(url) || !/^https?:/.test(url)))
+    throw usageError("--timestamp takes an http or https address, or none alone");
+  if (backup?.trim() === "") throw usageError("--backup is empty. Give a place, or none");
+  const { readPolicyText } = await import("../witness/policy-file.js");
+  return {
+    timestamp: urls,
+    policy: policy === NONE ? null : policy && (await readPolicyText(policy)),
+    origin,
+    backup: backup === NONE ? null : backup && (backup.includes("://") ? backup : resolve(backup)),
+  };
+}
+
+/**
+ * Looks at the directory before the node starts.
+ * @returns undefined for a node that gets no keeper.
+ */
+export async function keeperPlan(
+  flags: Flags & { readonly dataDir: string },
+  isNew: boolean,
+  warn: (text: string) => void,
+): Promise<Plan | undefined> {
+  const { dataDir } = flags;
+  const isFolder = existsSync(join(dataDir, NODE_FILES.embedded));
+  if (!hasKeeper(flags)) {
+    if (isFolder && [join("log", "checkpoint"), NODE_FILES.backedUp].some((name) => existsSync(join(dataDir, name))))
+      warn(
+        `with this application, the node does not continue the time stamps, witnesses and backups of ${dataDir}. Run \`sealane checkpoint publish\` and \`sealane backup\` beside it`,
+      );
+    return undefined;
+  }
+  const { planKeeper } = await import("@sealane/embedded/internal");
+  return planKeeper({
+    dataDir,
+    holds: isFolder ? "folder" : isNew ? "nothing" : "other",
+    isStrict: flags.public !== true,
+    wishes: await wishesOf(flags),
+    async openStore(place) {
+      if (/^https?:/.test(place)) throw usageError("--backup takes a directory or s3://BUCKET/PREFIX");
+      return (await import("@sealane/operate/store")).openStore(place);
+    },
+    warn,
+  });
+}
+
+/** An attested node writes no key to a file. An application of its own may let strangers ask. */
+function hasKeeper({ app, attestation }: Flags): boolean {
+  return moduleOf(app) === undefined && attestation === undefined;
+}

@@ -1,0 +1,246 @@
+/**
+ * Continues the checkpoints and the backup of a folder that has become a service. One keeper runs
+ * in the process of each node. That of the primary does what a folder's program does. The others
+ * keep their copies of the log current, so that they can take over.
+ */
+import { performance } from "node:perf_hooks";
+import { clearInterval, setInterval } from "node:timers";
+import type { RunningNode } from "@sealane/node";
+import { type KeeperLine, type KeeperQuestion, keeperLineOf } from "@sealane/node/internal";
+import { FolderBackup } from "@sealane/operate/folder-backup/internal";
+import { type AskNode, followLog, forgetSettings, keepLog, noteSettings } from "@sealane/operate/in-folder/internal";
+import { errorMessage, parseTxId } from "@sealane/wire";
+import { type NodeState, standingOf } from "@sealane/wire/api";
+import { Backups } from "../backups.js";
+import { Checkpoints } from "../checkpoints.js";
+import type { Home, KeptLog } from "../home.js";
+import { inTime } from "../in-time.js";
+import type { Plan, Served } from "./plan.js";
+import { AskedRounds, pieceOfLog } from "./questions.js";
+import { type Head, isPublishing, type Settings, settingsIn, storeSettings } from "./settings.js";
+import { Steps } from "./steps.js";
+
+const LOOK_MS = 500;
+/** An election may make the first attempt fail. */
+const RETRIED_MS = 1_000;
+/** A new node first fetches older entries, and a new backup first has to be written. */
+const PATIENCE_MS = 60_000;
+/** How often a node that does not lead looks whether it can see the backup. */
+const SEE_EVERY_MS = 3_600_000;
+/** A container has ten seconds to stop, for the last round, the handover and the last copy. */
+const STOP_MS_MAX = 4_000;
+
+/** What runs while this node leads, and the row of settings with which it has begun. */
+interface Lead<Work> {
+  readonly row: string | undefined;
+  /** Undefined if the settings ask for none. */
+  readonly work: Work | undefined;
+}
+
+export class Keeper {
+  readonly #plan: Plan;
+  readonly #node: RunningNode;
+  readonly #line: KeeperLine;
+  readonly #home: Home;
+  readonly #rounds = new AskedRounds();
+  readonly #timer: NodeJS.Timeout;
+  readonly #steps: Steps;
+  #isStored: boolean;
+  #isEnding = false;
+  #checkpoints: Lead<Checkpoints> | undefined;
+  #backups: Lead<Backups> | undefined;
+  /** Work on the log's files waits for this. */
+  #logFree: Promise<unknown> = Promise.resolve();
+  /** The rows that this node's copy of the log has reached. */
+  #followed: string | undefined;
+  #served: string | undefined;
+  #seenBackup: { readonly place: string; readonly atMs: number } | undefined;
+
+  /** @throws {TypeError} for the node of another copy of Sealane. */
+  constructor(plan: Plan, node: RunningNode) {
+    const line = keeperLineOf(node);
+    if (line === undefined) throw new TypeError("this node takes no keeper");
+    [this.#plan, this.#node, this.#line] = [plan, node, line];
+    this.#steps = new Steps((text) => this.#isEnding || plan.warn(text));
+    const given = [...Object.values(plan.noted), ...Object.values(plan.wishes)];
+    this.#isStored = given.every((each) => each === undefined);
+    const withLog: Home["withLog"] = (work) => this.#withLog(work);
+    this.#home = { folder: plan.dataDir, isNode: true, requireFiles: async () => {}, withLog, warn: plan.warn };
+    line.answer = (question) => this.#answer(question);
+    this.#timer = setInterval(() => this.#look(), LOOK_MS).unref();
+    this.#look();
+  }
+
+  /**
+   * Waits a moment for the settings to be committed. No client should learn of the service before.
+   * @returns undefined if this node does not know them yet.
+   */
+  async settings(): Promise<Settings | undefined> {
+    await this.#settle();
+    const head = this.#isStored ? this.#line.head : undefined;
+    return head && settingsIn(head);
+  }
+
+  /** Call this before the node hands its role over. It runs a last round, and never rejects. */
+  async finish(): Promise<void> {
+    this.#isEnding = true;
+    const [checkpoints, backups] = [this.#checkpoints?.work, this.#backups?.work];
+    const late = () => new Error(`the last checkpoint was not finished in ${STOP_MS_MAX} ms`);
+    // The only node copies its last writes when it takes no further ones.
+    const work = [
+      checkpoints && inTime(checkpoints.close(), STOP_MS_MAX, late),
+      isAlone(this.#node.state()) ? undefined : backups?.close(),
+    ];
+    for (const each of await Promise.allSettled(work))
+      if (each.status === "rejected") this.#plan.warn(errorMessage(each.reason));
+  }
+
+  /**
+   * Call this when the node has stopped.
+   * @throws {FolderError} `backup-failed` if it was the only node, and the backup may lack a write.
+   */
+  async close(): Promise<void> {
+    this.#isEnding = true;
+    clearInterval(this.#timer);
+    try {
+      if (isAlone(this.#node.state())) await this.#backups?.work?.close();
+    } finally {
+      this.#stepDown();
+    }
+  }
+
+  #look(): void {
+    const head = this.#line.head;
+    if (this.#isEnding || head === undefined) return;
+    const state = this.#node.state();
+    if (state.role !== "primary") this.#stepDown();
+    if (!standingOf(state).canCommit || !isCurrent(state)) return;
+    const steps = this.#steps;
+    if (!this.#isStored) {
+      steps.run("store the settings of time stamps and backups", () => this.#store(), RETRIED_MS);
+      return;
+    }
+    if (head["settings/checkpoints"] === undefined && head["settings/backup"] === undefined) return;
+    steps.run("note the settings for its next start", () => this.#noteServed(head, state));
+    if (state.role === "primary") {
+      steps.run("get time stamps or ask witnesses", () => this.#leadCheckpoints(head));
+      steps.run("make backups", () => this.#leadBackups(head));
+    } else {
+      steps.run("keep its copy of the log current", () => this.#withLog(() => this.#follow()), PATIENCE_MS);
+      steps.run("take over the backup after a failover", () => this.#seeBackup(head), PATIENCE_MS);
+    }
+  }
+
+  /** Looks now, and waits a moment for the steps that this begins. */
+  async #settle(): Promise<void> {
+    const twice = async (): Promise<void> => {
+      // The first look may only store the settings.
+      for (const _ of ["store", "lead"]) {
+        this.#look();
+        await this.#steps.settled();
+      }
+    };
+    await inTime(twice(), STOP_MS_MAX, () => new Error()).catch(() => {});
+  }
+
+  async #store(): Promise<void> {
+    const { dataDir, noted, wishes } = this.#plan;
+    await storeSettings(dataDir, this.#ask, noted, wishes);
+    await Promise.all([forgetSettings(dataDir, "checkpoints"), forgetSettings(dataDir, "backup")]);
+    this.#isStored = true;
+  }
+
+  async #noteServed(head: Head, state: NodeState): Promise<void> {
+    // With an archive, a node would not fetch older entries from the others, and the log needs them.
+    const served: Served = { archive: isAlone(state) ? settingsIn(head).backup?.place : undefined };
+    if (this.#served === JSON.stringify(served)) return;
+    await noteSettings(this.#plan.dataDir, "served", served);
+    this.#served = JSON.stringify(served);
+  }
+
+  async #leadCheckpoints(head: Head): Promise<void> {
+    const row = head["settings/checkpoints"];
+    if (this.#checkpoints !== undefined && this.#checkpoints.row === row) return;
+    const { checkpoints: options = {} } = settingsIn(head);
+    const work = isPublishing(options) ? await Checkpoints.begin(this.#home, options) : undefined;
+    if (!this.#mayLead) return;
+    this.#checkpoints?.work?.stop();
+    this.#checkpoints = { row, work };
+    work?.start();
+  }
+
+  async #leadBackups(head: Head): Promise<void> {
+    const row = head["settings/backup"];
+    if (this.#backups !== undefined && this.#backups.row === row) return;
+    this.#backups?.work?.stop();
+    this.#backups = undefined;
+    const place = settingsIn(head).backup?.place;
+    const store = place === undefined ? undefined : await this.#plan.openStore(place);
+    if (!this.#mayLead) return;
+    this.#backups = { row, work: store && new Backups(this.#home, store, STOP_MS_MAX, false) };
+    this.#backups.work?.start();
+  }
+
+  get #mayLead(): boolean {
+    return !this.#isEnding && this.#node.state().role === "primary";
+  }
+
+  #stepDown(): void {
+    this.#checkpoints?.work?.stop();
+    this.#backups?.work?.stop();
+    [this.#checkpoints, this.#backups] = [undefined, undefined];
+  }
+
+  /** The same path may be another disk on each machine. Then a failover begins a second backup. */
+  async #seeBackup(head: Head): Promise<void> {
+    const place = settingsIn(head).backup?.place;
+    const seen = this.#seenBackup;
+    if (place === undefined || (seen?.place === place && performance.now() - seen.atMs < SEE_EVERY_MS)) return;
+    const backup = new FolderBackup(this.#plan.dataDir, await this.#plan.openStore(place), () => {});
+    if (await backup.isEmpty()) throw new Error(`it finds no backup in ${place}. All nodes need the same place there`);
+    this.#seenBackup = { place, atMs: performance.now() };
+  }
+
+  readonly #ask: AskNode = (endpoint, request) => this.#line.ask(endpoint, request);
+
+  #withLog<T>(work: (log: KeptLog) => Promise<T>): Promise<T> {
+    const log: KeptLog = {
+      fetch: () => this.#follow(),
+      keep: () => keepLog(this.#plan.dataDir, this.#ask, false),
+      committed: async () => parseTxId(this.#node.state().committed).seqno,
+    };
+    const done = this.#logFree.then(() => work(log));
+    this.#logFree = done.catch(() => {}); // The caller hears of it.
+    return done;
+  }
+
+  async #follow(): Promise<void> {
+    const head = this.#line.head;
+    if (head === undefined) throw new Error("it does not take part in its service");
+    const { key, checkpoint } = head;
+    if (key === undefined || head["settings/checkpoints"] === undefined) return;
+    // Before a round it always looks, so that it notices files that are gone.
+    if (this.#checkpoints === undefined && this.#followed === `${key}${checkpoint}`) return;
+    await followLog(this.#plan.dataDir, this.#ask, { key, checkpoint });
+    this.#followed = `${key}${checkpoint}`;
+  }
+
+  async #answer(question: KeeperQuestion): Promise<object> {
+    if (question.type === "file") return pieceOfLog(this.#plan.dataDir, question.path, question.offset);
+    const lead = () => (question.type === "backup" ? this.#backups : this.#checkpoints);
+    if (lead() === undefined) await this.#settle();
+    if (lead() === undefined) throw new Error("the primary has not taken this work over. Its output may say why");
+    if (question.type === "backup") return { status: await this.#backups?.work?.status() };
+    const work = this.#checkpoints?.work;
+    return this.#rounds.answer(question.id, async () => work?.round(true));
+  }
+}
+
+function isAlone({ nodes }: NodeState): boolean {
+  return nodes.filter(({ status }) => status === "trusted").length === 1;
+}
+
+/** Only then does its committed state have all that earlier primaries have written. */
+function isCurrent({ committed, view }: NodeState): boolean {
+  return parseTxId(committed).view === view;
+}
