@@ -10,7 +10,7 @@ export function connect(options: ConnectOptions): RecordsClient {
 
 export { Decimal, isRecordKey, migrationOf } from "@sealane/wire/api";
 export { Auditor, ContradictionError } from "./auditor.js";
-export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT } from "./client.js";
+export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT } from "./calls.js";
 export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, createClient } from "./deprecated.js";
 export { ClientError } from "./errors.js";
 export { URLS_MAX } from "./origins.js";

@@ -37,8 +37,8 @@ export function connect(options: ConnectOptions): ProvingClient {
 export { Decimal, isRecordKey, migrationOf } from "@sealane/wire/api";
 export { Auditor, type AuditorOptions, ContradictionError } from "./auditor.js";
 export type { CallOptions, NamedCaller } from "./call-options.js";
+export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT } from "./calls.js";
 export type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
-export { ATTEMPT_TIMEOUT_MS_DEFAULT, TIMEOUT_MS_DEFAULT } from "./client.js";
 export type { Clock } from "./clock.js";
 export { BACKOFF_MS_MAX, BACKOFF_MS_MIN, type ClientOptions, createClient } from "./deprecated.js";
 export { ClientError, type ClientErrorCode, type ClientErrorDetails } from "./errors.js";

@@ -12,7 +12,7 @@ function fault(
   return { name: `client: ${name}`, what, edits: edits.map(([file, find, replace]) => ({ file, find, replace })) };
 }
 
-const CLIENT = "client/src/client.ts";
+const RECORD_WRITES = "client/src/record-writes.ts";
 const WRITER = "client/src/writer.ts";
 const WRITE_IDS = "client/src/write-ids.ts";
 const WRITES = "node/src/core/requests/writes.ts";
@@ -27,9 +27,9 @@ export const CLIENT_FAULTS: readonly Fault[] = [
     "        txId = undefined;\n        named.writeId = writeId = this.#writeIds.next(rebuild === undefined);\n",
   ]),
   fault("batch written again", "putMany sends its batch again to learn the results", [
-    CLIENT,
-    "batchAnswerOf(this, txId, sent.records, this.#restOf(deadline));",
-    'this.#writer.write({ ...question, path: "/records?if=absent" }, deadline).then((again) => ({ ...again, txId }));',
+    RECORD_WRITES,
+    "batchAnswerOf(client, txId, sent.records, calls.restOf(deadline));",
+    'calls.writer.write({ ...question, path: "/records?if=absent" }, deadline).then((again) => ({ ...again, txId }));',
   ]),
   fault("equal value passes a condition", "a stale condition holds if the record has the new value already", [
     "node/src/app/records-app.ts",
