@@ -1,10 +1,16 @@
 /** Entry point `@sealane/client` in browsers. It has the same names and types as `index.ts`. */
 import { browserPlatform } from "./browser/platform.js";
 import { ServiceClient } from "./client.js";
+import { malformed } from "./errors.js";
 import type { ConnectOptions } from "./interface.js";
+import { isGivenAsSetting } from "./origins.js";
 import type { RecordsClient } from "./records-client.js";
 
-export function connect(options: ConnectOptions): RecordsClient {
+const NO_SETTINGS =
+  "a setting needs Node.js. Its key does not belong in a page, where each visitor can read it. Let your server call the ledger";
+
+export function connect(options: ConnectOptions | string | undefined): RecordsClient {
+  if (isGivenAsSetting(options)) throw malformed(NO_SETTINGS);
   return new ServiceClient(options, browserPlatform);
 }
 

@@ -4,7 +4,7 @@ export interface CallOptions {
   readonly signal?: AbortSignal | undefined;
   /** Replaces the client's timeout for this call. */
   readonly timeoutMs?: number | undefined;
-  /** Names the caller of this call. Only an embedded ledger takes the program's word for that. */
+  /** Names the caller of this call. It needs a folder or a setting, and is the program's word. */
   readonly as?: NamedCaller | undefined;
 }
 

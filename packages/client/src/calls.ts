@@ -24,7 +24,8 @@ export const TIMEOUT_MS_DEFAULT = 30_000;
 /** The default time limit for one attempt. A node waits for a commit for a shorter time. */
 export const ATTEMPT_TIMEOUT_MS_DEFAULT = 15_000;
 
-const NO_NAMES = "only an embedded ledger takes `as`. A service needs the credentials of a user";
+const NO_NAMES =
+  "`as` needs an embedded ledger or `connect(setting)`. With `urls`, a service needs the credentials of a user";
 
 export class Calls {
   readonly exchange: Exchange;
@@ -34,7 +35,7 @@ export class Calls {
   readonly #clock: Clock;
   readonly #timeoutMs: number;
   readonly readNumber: NumberReader;
-  readonly #folder: Platform["folder"];
+  readonly #naming: Platform["folder" | "setting"];
 
   /** @throws {ClientError} `malformed` when a URL or a timeout is invalid. */
   constructor(options: ConnectOptions, platform: Platform) {
@@ -48,7 +49,7 @@ export class Calls {
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
     this.readNumber = options.numbers === "exact" ? exactNumber : plainNumber;
     this.textOf = valueWriter(options.schema);
-    this.#folder = platform.folder;
+    this.#naming = platform.folder ?? platform.setting;
     const origins = platform.folder ? [platform.folder.path] : originsOf(options.urls, platform.pageOrigin);
     const attemptTimeoutMs = duration(options.attemptTimeoutMs ?? ATTEMPT_TIMEOUT_MS_DEFAULT);
     this.exchange = new Exchange({
@@ -63,11 +64,16 @@ export class Calls {
       headers: options.headers,
       // The service names the ports for programs. No browser trusts their certificates.
       follow: options.follow ?? (origins.length > 1 && platform.pageOrigin === undefined),
+      followsAtOnce: platform.setting !== undefined,
       explain: platform.folder?.explain,
     });
     this.writer = new Writer(this.exchange, this.#clock, random);
     const parts = { writer: this.writer, exchange: this.exchange, clock: this.#clock };
     this.writes = new WritePath(options, platform, parts);
+    platform.setting?.onThaw(() => {
+      this.exchange.handleThaw();
+      this.writer.handleThaw();
+    });
   }
 
   async get<T>(path: string, read: (reply: Reply) => T, options: CallOptions): Promise<T> {
@@ -94,7 +100,7 @@ export class Calls {
   }
 
   deadline({ signal, timeoutMs, as: caller }: CallOptions): Deadline {
-    const headers = caller === undefined ? undefined : this.#folder?.headersFor(caller);
+    const headers = caller === undefined ? undefined : this.#naming?.headersFor(caller);
     if (caller !== undefined && headers === undefined) throw malformed(NO_NAMES);
     return { atMs: this.#clock.nowMs() + duration(timeoutMs ?? this.#timeoutMs), signal, headers };
   }

@@ -86,7 +86,7 @@ export class ServiceClient implements RecordsClient {
     return this.#calls.writer.confirmed;
   }
 
-  /** Only an embedded ledger keeps count of its writes. See `finish` of `OpenWrites`. */
+  /** See `finish` of `OpenWrites`. A client with URLs keeps no count of its writes. */
   protected async finishWrites(): Promise<readonly unknown[]> {
     return (await this.#calls.writes.open?.finish((txId) => this.waitForCommit(txId))) ?? [];
   }

@@ -13,6 +13,7 @@ import { Attempt, type Carrier, type Request } from "./carriers/carrier.js";
 import { Pushes } from "./carriers/pushes.js";
 import type { Clock } from "./clock.js";
 import { ClientError, malformed, namesTransaction } from "./errors.js";
+import { KnownNodes } from "./known-nodes.js";
 import { OpenCalls } from "./open-calls.js";
 import { NO_PLACE, type Outcome, Pacing, type Permit } from "./pacing.js";
 import { readError } from "./refusals.js";
@@ -29,11 +30,7 @@ export const PAUSES: BackoffRange = { minMs: 25, maxMs: 2_000 };
  * half of a shorter time. Its answer might come too late, and then a write would end in doubt.
  */
 const LAST_ANSWER_MS = 5_000;
-/** How often the client asks for the list of nodes. It also asks after every failure. */
-const FOLLOW_EVERY_MS = 30_000;
 const LEARN_TIMEOUT_MS = 5_000;
-/** The most nodes that a client uses, including those that it has learned about. */
-const ORIGINS_MAX = 128;
 /** A node redirects some clients to the primary. Browsers report such redirects as status 0. */
 const REDIRECTS: ReadonlySet<number> = new Set([307, 0]);
 /** The primary can change during an attempt, but not more often than this. */
@@ -58,6 +55,8 @@ export interface ExchangeConfig {
   readonly headers: (() => Headers) | undefined;
   /** Whether to ask the service for more nodes. */
   readonly follow: boolean;
+  /** Whether that question leaves together with a call, so that it costs no round trip. */
+  readonly followsAtOnce: boolean;
   /** Replaces the error with which a request ends. */
   readonly explain?: ((error: ClientError) => ClientError) | undefined;
 }
@@ -67,19 +66,13 @@ export class Exchange {
   readonly calls: OpenCalls = new OpenCalls();
   readonly #config: ExchangeConfig;
   readonly #pacing: Pacing;
-  /** The configured origins, then those that the service has named. */
-  #origins: readonly string[];
-  /** The node that answered last. It gets the next request first. */
-  #preferred: string;
-  /** When the client last asked for the list of nodes; undefined when it must ask again. */
-  #learnedAtMs: number | undefined;
+  readonly #nodes: KnownNodes;
 
   constructor(config: ExchangeConfig) {
     this.#config = config;
     this.waits = new Waits(config.clock);
     this.#pacing = new Pacing(config.clock, this.waits);
-    this.#origins = config.origins;
-    this.#preferred = config.origins[0] ?? "";
+    this.#nodes = new KnownNodes(config.origins, config.followsAtOnce);
   }
 
   /**
@@ -126,6 +119,10 @@ export class Exchange {
     return this.waits.pause(ms, signal);
   }
 
+  handleThaw(): void {
+    this.#nodes.askAgain();
+  }
+
   /** Ends all calls with `aborted`, and closes all connections. */
   close(): void {
     this.waits.close();
@@ -133,18 +130,20 @@ export class Exchange {
   }
 
   async #ask<T>(question: Question<T>, deadline: Deadline): Promise<T> {
-    const { clock, random } = this.#config;
+    const { clock, random, follow, followsAtOnce } = this.#config;
+    const nodes = this.#nodes;
     let reason: ClientError | undefined;
     /** The nodes that can never help with this request. */
     let hopeless: Set<string> | undefined;
     const lastSendMs = lastSendOf(deadline, clock.nowMs());
     for (let attempt = 0; ; attempt += 1) {
       const permit = this.#permit(question) ?? (await this.#waitForPermit(question, reason, lastSendMs, deadline));
-      const origin = this.#preferred;
+      const origin = nodes.preferred;
       try {
+        if (follow && followsAtOnce && attempt === 0) this.#learn(origin, deadline.atMs);
         const answer = await this.#attempt(question, origin, deadline);
         this.#pacing.leave(permit, "answered");
-        if (this.#config.follow) this.#learn(origin);
+        if (follow && (!followsAtOnce || attempt > 0)) this.#learn(origin);
         return answer;
       } catch (error) {
         this.#pacing.leave(permit, outcomeOf(error));
@@ -162,16 +161,14 @@ export class Exchange {
         hopeless ??= new Set();
         if (error.code === "not-held" || !error.retryable) hopeless.add(origin);
         else hopeless.delete(origin);
-        if (this.#origins.every((each) => hopeless?.has(each))) throw reason;
-        // If several requests fail at one node, only the first of them changes the preferred node.
+        if (nodes.origins.every((each) => hopeless?.has(each))) throw reason;
         // A node that has just lost its primary knows the next one, so it gets a second attempt.
-        if (this.#preferred === origin && (attempt > 0 || error.code !== "undecided"))
-          this.#preferred = this.#after(origin);
-        this.#learnedAtMs = undefined;
+        if (attempt > 0 || error.code !== "undecided") nodes.leave(origin);
+        nodes.askAgain();
         // The client tries all nodes without a pause, and pauses only when all have failed.
-        const nodes = this.#origins.length;
-        const roundIsOver = (attempt + 1) % nodes === 0;
-        const round = Math.floor(attempt / nodes);
+        const count = nodes.origins.length;
+        const roundIsOver = (attempt + 1) % count === 0;
+        const round = Math.floor(attempt / count);
         const waitMs = roundIsOver ? backoffMs(round, PAUSES, random()) : 0;
         const isSpared = error.code === "overloaded" && question.writeId?.isInDoubt === false;
         if (clock.nowMs() + waitMs >= (isSpared ? lastSendMs : deadline.atMs)) throw reason;
@@ -204,26 +201,15 @@ export class Exchange {
     return permit;
   }
 
-  #after(origin: string): string {
-    return this.#origins[(this.#origins.indexOf(origin) + 1) % this.#origins.length] ?? origin;
-  }
-
   /**
-   * Asks a node that has just answered for the list of nodes, unless the list is new. The current
-   * request does not wait for this, and does not fail with it.
+   * Asks a node for the list of nodes, unless the list is new. The current request does not wait
+   * for this, and does not fail with it.
    */
-  #learn(origin: string): void {
+  #learn(origin: string, untilMs = Number.POSITIVE_INFINITY): void {
     const nowMs = this.#config.clock.nowMs();
-    if (this.#learnedAtMs !== undefined && nowMs - this.#learnedAtMs < FOLLOW_EVERY_MS) return;
-    this.#learnedAtMs = nowMs;
-    this.#attempt(NETWORK, origin, { atMs: nowMs + LEARN_TIMEOUT_MS, signal: undefined }).then(
-      ({ nodes }) => {
-        const trusted = nodes
-          .filter(({ status }) => status === "trusted")
-          .map(({ apiAddress }) => `https://${apiAddress}`);
-        this.#origins = [...new Set([...this.#config.origins, ...trusted])].slice(0, ORIGINS_MAX);
-        if (!this.#origins.includes(this.#preferred)) this.#preferred = this.#origins[0] ?? origin;
-      },
+    if (!this.#nodes.beginAsking(nowMs)) return;
+    this.#attempt(NETWORK, origin, { atMs: Math.min(untilMs, nowMs + LEARN_TIMEOUT_MS), signal: undefined }).then(
+      (network) => this.#nodes.handleNetwork(network),
       () => {
         // If this node is gone, the next request fails too, and the client asks another node.
       },
@@ -291,7 +277,7 @@ export class Exchange {
     if (primary === undefined || redirects >= REDIRECTS_MAX) {
       throw new ClientError("no-primary", `${origin} is not the primary`, { retryable: true, status: reply.status });
     }
-    if (this.#origins.includes(primary)) this.#preferred = primary;
+    this.#nodes.prefer(primary);
     return this.#attempt(question, primary, deadline, redirects + 1).catch((error: unknown) => {
       throw afterRedirect(error);
     });

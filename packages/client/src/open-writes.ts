@@ -1,5 +1,5 @@
-/** Knows which writes of an embedded ledger are not stored yet, so that `close` can finish them. */
-import { fieldsOf } from "@sealane/wire";
+/** Knows which writes of a client are not stored yet, so that `close` can finish them. */
+import { errorMessage, fieldsOf } from "@sealane/wire";
 import { ClientError } from "./errors.js";
 
 /** A write with one of these codes is finished. Its own promise says why it was refused. */
@@ -59,4 +59,21 @@ export class OpenWrites {
   #noteProgress(): void {
     if (this.#count === 0) this.#finishing?.resolve();
   }
+}
+
+/**
+ * The error of a `close` that has not stored all writes.
+ * @param lateMs - Set if the time limit has ended the writes.
+ */
+export function unfinished(ledger: string, failures: readonly unknown[], lateMs: number | undefined): ClientError {
+  const [cause] = failures;
+  const what = `${ledger} is closed, but ${failures.length} of its last writes may not be stored`;
+  if (lateMs !== undefined || !(cause instanceof ClientError)) {
+    const why = lateMs === undefined ? errorMessage(cause) : `They were not finished in ${lateMs} ms`;
+    return new ClientError(lateMs === undefined ? "internal" : "timeout", `${what}. ${why}`, {
+      retryable: false,
+      cause,
+    });
+  }
+  return new ClientError(cause.code, `${what}: ${cause.message}`, { retryable: false, cause });
 }

@@ -24,6 +24,14 @@ export class WriteIds {
     return new WriteId(`${this.#prefix}.${this.#count.toString(36)}`, this.#known, needsAnswer);
   }
 
+  /**
+   * The next write asks for a recent commit again. Nodes may have forgotten the ids after the old
+   * one, and then they could not tell what became of a write whose answer is lost.
+   */
+  handleThaw(): void {
+    this.#known.hasAsked = false;
+  }
+
   /** @param txId - From an answer. Nothing has checked those of an application. */
   handleCommitted(txId: unknown): void {
     const seqno = seqnoOf(txId);

@@ -28,7 +28,7 @@ interface WriteParts {
 }
 
 export class WritePath {
-  /** Only an embedded ledger keeps count of its writes. */
+  /** Only the client of a folder or of a setting keeps count of its writes. */
   readonly open: OpenWrites | undefined;
   readonly #writer: Writer;
   readonly #exchange: Exchange;
@@ -47,7 +47,7 @@ export class WritePath {
     this.#clock = clock;
     this.#headers = options.headers;
     this.#order = new WriteOrder(writer, exchange, clock);
-    this.open = platform.folder && new OpenWrites();
+    this.open = (platform.folder ?? platform.setting) && new OpenWrites();
     const afterTurn =
       options.clock === undefined ? platform.afterTurn : (then: () => void) => void clock.after(0, then);
     this.#appends = new AppendLine(writer, exchange, clock);

@@ -92,6 +92,10 @@ export class Writer {
     return this.#writeIds.next(rebuild === undefined);
   }
 
+  handleThaw(): void {
+    this.#writeIds.handleThaw();
+  }
+
   get confirmed(): string | undefined {
     return this.#writeIds.confirmed;
   }

@@ -5,7 +5,7 @@
 import { mkdir, realpath } from "node:fs/promises";
 import { performance } from "node:perf_hooks";
 import { setImmediate } from "node:timers";
-import { realClock } from "@sealane/client/internal";
+import { headersFor, realClock } from "@sealane/client/internal";
 import type { Socket as Link, Platform, SocketHandlers } from "@sealane/client/platform";
 import { recordsApp } from "@sealane/node/app";
 import { readFolder } from "@sealane/node/embedded";
@@ -16,7 +16,6 @@ import { explainCall, Unusable } from "./explain.js";
 import { type NoAnswer, refuseOldHolder, visit } from "./guest.js";
 import { Holder, type HolderOptions } from "./holder.js";
 import { atIdleEnd } from "./idle-end.js";
-import { headersFor } from "./naming.js";
 import { type Neighbour, neighbours, replacedBy, successorOf } from "./neighbours.js";
 import { SameLedger } from "./same-ledger.js";
 import { versionOf } from "./version.js";

@@ -12,10 +12,11 @@ import type {
   VerifiedProof,
   VerifiedReceipt,
 } from "@sealane/client";
+import { unfinished } from "@sealane/client/internal";
 import { ClientError, ServiceClient, TIMEOUT_MS_DEFAULT } from "@sealane/client/platform";
 import { readFolder } from "@sealane/node/embedded";
 import { NODE_FILES } from "@sealane/node/embedded/internal";
-import { errorMessage, fieldsOf } from "@sealane/wire";
+import { fieldsOf } from "@sealane/wire";
 import { Access, type HoldingOptions } from "./access.js";
 import type { BackupStatus, Backups } from "./backups.js";
 import type { CheckpointOptions, Checkpoints } from "./checkpoints.js";
@@ -202,20 +203,6 @@ export class FolderClient extends ServiceClient {
 
 function timeout(message: string): ClientError {
   return new ClientError("timeout", message, { retryable: true });
-}
-
-/** @param lateMs - Set if the time limit has ended the writes. */
-function unfinished(path: string, failures: readonly unknown[], lateMs: number | undefined): ClientError {
-  const [cause] = failures;
-  const what = `${path} is closed, but ${failures.length} of its last writes may not be stored`;
-  if (lateMs !== undefined || !(cause instanceof ClientError)) {
-    const why = lateMs === undefined ? errorMessage(cause) : `They were not finished in ${lateMs} ms`;
-    return new ClientError(lateMs === undefined ? "internal" : "timeout", `${what}. ${why}`, {
-      retryable: false,
-      cause,
-    });
-  }
-  return new ClientError(cause.code, `${what}: ${cause.message}`, { retryable: false, cause });
 }
 
 /** Each place of a backup has a directory of notes there. */

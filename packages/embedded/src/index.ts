@@ -1,4 +1,5 @@
-/** Entry point `sealane`: a signed ledger in a folder (docs/embedded.md). */
+/** Entry point `sealane`: a signed ledger in a folder or in a service (docs/embedded.md). */
+export { connect } from "@sealane/client/internal";
 export type { BackupStatus } from "./backups.js";
 export type { CheckpointOptions } from "./checkpoints.js";
 export { FolderError, type FolderErrorCode } from "./errors.js";

@@ -2,16 +2,16 @@
 
 import { fileURLToPath } from "node:url";
 import type { ApplicationClient, ConnectOptions, NamedCaller, ProvingClient, RecordsClient } from "@sealane/client";
+import { headersFor } from "@sealane/client/internal";
 import type { App, NodeEvent } from "@sealane/node";
 import type { FileStore } from "@sealane/operate/store";
 import { fieldsOf } from "@sealane/wire";
 import type { Schema } from "@sealane/wire/api";
+import { isSetting } from "@sealane/wire/internal";
 import type { BackupStatus } from "./backups.js";
 import type { CheckpointOptions } from "./checkpoints.js";
 import { checkedClock } from "./clocks.js";
-import { FolderClient } from "./folder-client.js";
 import { listener } from "./listener.js";
-import { headersFor } from "./naming.js";
 import { folderFor } from "./next-js.js";
 import { makeTemporary, removeTemporary } from "./temporary.js";
 
@@ -115,6 +115,7 @@ export async function open(
 function pathOf(place: unknown, problem: string): string {
   // Jest gives a test its own classes, so `instanceof` would fail.
   const { href } = fieldsOf(place);
+  if (isSetting(href ?? place)) throw new TypeError(`${problem}, and has got a setting. That is for \`connect\``);
   const given = typeof href === "string" ? fileURLToPath(href) : place;
   if (typeof given !== "string" || given === "") throw new TypeError(problem);
   if (/^~([/\\]|$)/.test(given)) throw new TypeError("only a shell knows what ~ means. Use `homedir` of node:os");
@@ -199,6 +200,9 @@ function checked(name: string, options: OpenOptions, names: readonly string[]) {
     cacheBytes,
     observer: heard,
   };
-  return (folder: string, isTemporary: boolean) =>
-    FolderClient.open(settings, { folder, isTemporary, ...holding }, checkpoints);
+  return async (folder: string, isTemporary: boolean) => {
+    // A program that only connects to a service never loads the node.
+    const { FolderClient } = await import("./folder-client.js");
+    return FolderClient.open(settings, { folder, isTemporary, ...holding }, checkpoints);
+  };
 }

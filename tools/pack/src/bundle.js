@@ -25,8 +25,18 @@ const QUICK = {
   cli: "cli-main",
   client: "client-index",
   verify: "verify-index",
+  connect: "embedded-index",
   open: "embedded-index",
   node: "node-index",
+};
+/**
+ * What their first call loads in any case.
+ * @type {Record<string, string>}
+ */
+const AT_FIRST_CALL = {
+  client: "packages/client/dist/node/socket.js",
+  connect: "packages/client/dist/node/socket.js",
+  open: "packages/embedded/dist/folder-client.js",
 };
 /** `ws` tries these, and does without them. */
 const NATIVE_ADDON = /require\('(bufferutil|utf-8-validate)'\)/g;
@@ -94,6 +104,8 @@ async function usersOfModules() {
   const found = new Map();
   for (const [user, entry] of Object.entries(QUICK)) {
     const loaded = new Set([`${entry}.js`]);
+    const later = join(WORKSPACE, AT_FIRST_CALL[user] ?? "");
+    for (const [name, { moduleIds }] of chunks) if (moduleIds.includes(later)) loaded.add(name);
     for (const name of loaded) {
       const { imports = [], moduleIds = [] } = chunks.get(name) ?? {};
       for (const other of imports) loaded.add(other);

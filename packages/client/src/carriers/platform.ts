@@ -56,6 +56,12 @@ export interface Platform {
     /** Says in the words of a folder why a request has failed. */
     readonly explain?: (error: ClientError) => ClientError;
   };
+  /** Only the client of a setting has this. */
+  readonly setting?: {
+    headersFor(caller: NamedCaller): Record<string, string>;
+    /** Calls back when the process runs again after a freeze. */
+    onThaw(listener: () => void): void;
+  };
   close(): void;
 }
 

@@ -42,6 +42,8 @@ export interface SessionEnd extends SocketEnd {
   readonly hasReplied: boolean;
   /** The attempts that were not sent yet. */
   readonly unsent: readonly Attempt[];
+  /** The client itself has ended an idle session after a freeze. The node is not to blame. */
+  readonly isStale: boolean;
 }
 
 export interface SessionConfig extends Pick<Platform, "openSocket" | "afterTurn"> {
@@ -69,6 +71,7 @@ export class Session implements Holder {
   #taken: number[] = [];
   #isFlushPlanned = false;
   #hasReplied = false;
+  #wasFrozen = false;
   /** When the node last said something, or began to owe a reply. */
   #heardAtMs = 0;
   #cancelTimer: () => void;
@@ -105,6 +108,11 @@ export class Session implements Holder {
   confirm(attempt: Attempt): void {
     this.#taken.push(attempt.id);
     this.#planFlush();
+  }
+
+  /** A write on a dead connection would be in doubt. So the session ends as soon as it is idle. */
+  handleThaw(): void {
+    this.#wasFrozen = true;
   }
 
   close(): void {
@@ -159,6 +167,13 @@ export class Session implements Holder {
 
   /** Sends what waits, as far as the bounds allow. Each reply makes room for more. */
   #flush(): void {
+    // The clock notices a freeze when it is read.
+    const nowMs = this.#config.clock.nowMs();
+    // Each session gets to send once, or a process that often stalls would only ever connect.
+    if (this.#wasFrozen && this.#hasReplied && this.#sent.size === 0) {
+      this.#end({ isRefusal: false }, true);
+      return;
+    }
     if (this.#cancelled.length > 0) {
       this.#socket.send(encodeClientMessage({ type: "cancel", ids: this.#cancelled }));
       this.#cancelled = [];
@@ -177,7 +192,7 @@ export class Session implements Holder {
         this.#socket.send(encodeClientMessage({ type: "calls", calls }));
         [calls, messageBytes] = [[], 0];
       }
-      if (size === this.#watches.size) this.#heardAtMs = this.#config.clock.nowMs();
+      if (size === this.#watches.size) this.#heardAtMs = nowMs;
       this.#waiting.delete(attempt);
       attempt.id = this.#nextId++;
       attempt.wasSent = true;
@@ -215,14 +230,14 @@ export class Session implements Holder {
   }
 
   /** Ends the session after a failure. The owner decides about the attempts that were not sent. */
-  #end(end: SocketEnd): void {
+  #end(end: SocketEnd, isStale = false): void {
     if (this.#state === "ended") return;
     this.close();
     const sent = [...this.#sent.entries.values()];
     const unsent = [...this.#waiting.entries.keys()];
     this.#sent.clear();
     this.#waiting.clear();
-    this.#config.onEnd({ ...end, hasReplied: this.#hasReplied, unsent });
+    this.#config.onEnd({ ...end, hasReplied: this.#hasReplied, unsent, isStale });
     for (const attempt of sent) {
       attempt.fail("unreachable", `the connection to ${attempt.origin} was lost`, { cause: end.cause });
     }

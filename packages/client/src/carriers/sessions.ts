@@ -37,6 +37,9 @@ export class Sessions implements Carrier {
     this.#clock = clock;
     this.#random = random;
     this.#plain = new FetchCarrier(platform.fetch, platform.distrust);
+    platform.setting?.onThaw(() => {
+      for (const { session } of this.#routes.values()) session?.handleThaw();
+    });
   }
 
   carry(attempt: Attempt): void {
@@ -73,7 +76,10 @@ export class Sessions implements Carrier {
       const pauseMs = end.hasReplied ? 0 : backoffMs(route.failures, end.isRefusal ? PLAIN : REST, this.#random());
       route.failures = end.hasReplied ? 0 : route.failures + 1;
       route.closedUntilMs = this.#clock.nowMs() + pauseMs;
-      for (const attempt of end.unsent) this.#withoutSession(attempt, route);
+      for (const attempt of end.unsent) {
+        if (end.isStale) this.carry(attempt);
+        else this.#withoutSession(attempt, route);
+      }
     };
     return new Session({ origin, clock: this.#clock, openSocket, afterTurn, onEnd });
   }

@@ -7,12 +7,12 @@
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
-import { isIP } from "node:net";
 import { clearTimeout, setTimeout } from "node:timers";
 import { type ConnectionOptions, connect, type TLSSocket } from "node:tls";
-import { fieldsOf, safeText } from "@sealane/wire";
-import type { Distrust } from "../errors.js";
+import { safeText } from "@sealane/wire";
 import type { ConnectOptions } from "../interface.js";
+import { targetOf } from "./dial.js";
+import { Refusal } from "./distrust.js";
 
 const QUOTE_PATH = "/node/quotes/self";
 /** A quote with AMD's certificates has about 10 kB. */
@@ -27,7 +27,7 @@ export interface AttestedConfig {
 
 /**
  * @param signal - Ends the attempt. It has no effect on a connection that was returned.
- * @throws The errors of the connection, or one that `unattested` knows.
+ * @throws The errors of the connection, or a `Refusal`.
  */
 export async function connectAttested(config: AttestedConfig, url: URL, signal: AbortSignal): Promise<TLSSocket> {
   const { cert, key, ...anonymous } = config.tls;
@@ -36,22 +36,10 @@ export async function connectAttested(config: AttestedConfig, url: URL, signal: 
   return open(config, url, signal);
 }
 
-/** Says why the client must not use a node, if the error or its cause is a refused quote. */
-export function unattested(error: unknown): Distrust | undefined {
-  const refusal = [error, fieldsOf(error).cause].find((each) => each instanceof Refusal);
-  return refusal && { mayEnd: false, reason: `has no valid attestation. ${refusal.message}` };
-}
-
 async function open({ demand, tls, timeoutMs }: AttestedConfig, url: URL, signal: AbortSignal): Promise<TLSSocket> {
   signal.throwIfAborted();
-  const host = url.hostname.replace(/^\[|\]$/g, "");
   // It resumes no session, so each handshake proves the key anew.
-  const socket = connect({
-    ...tls,
-    host,
-    port: Number(url.port || 443),
-    ...(isIP(host) === 0 && { servername: host }),
-  });
+  const socket = connect({ ...tls, ...targetOf(url) });
   // An error may come while nobody else listens. The closed socket then fails its next user.
   socket.setNoDelay(true).on("error", () => {});
   const giveUp = () =>
@@ -66,7 +54,7 @@ async function open({ demand, tls, timeoutMs }: AttestedConfig, url: URL, signal
     try {
       await demand(answer, createHash("sha256").update(spki).digest("hex"), Date.now());
     } catch (cause) {
-      throw new Refusal(safeText(cause instanceof Error ? cause.message : String(cause)), { cause });
+      throw new Refusal(safeText(cause instanceof Error ? cause.message : String(cause)), false, { cause });
     }
     if (!socket.writable) throw new Error("the node closed the connection after its quote");
     return socket;
@@ -105,11 +93,6 @@ async function askForQuote(socket: TLSSocket, { host }: URL): Promise<unknown> {
   try {
     return JSON.parse(Buffer.concat(chunks).toString());
   } catch (cause) {
-    throw new Refusal("Its quote is not JSON", { cause });
+    throw new Refusal("Its quote is not JSON", false, { cause });
   }
-}
-
-/** The node is not one that the caller accepts. */
-class Refusal extends Error {
-  override readonly name = "Refusal";
 }

@@ -153,8 +153,11 @@ export class Ports {
   }
 }
 
-function identityOf({ settings, keys }: Setup, { certificate, introduction }: Keyring): TlsIdentity {
-  return tlsIdentity(settings.suite, keys, certificate, ...(introduction === undefined ? [] : [introduction]));
+/** A client with a setting knows only a fingerprint, so the chain has the service certificates. */
+function identityOf({ settings, keys }: Setup, keyring: Keyring): TlsIdentity {
+  const { certificate, service, introduction, introducer = keyring.formerServices?.at(-1) } = keyring;
+  const change = introduction === undefined ? [] : [introduction, ...(introducer === undefined ? [] : [introducer])];
+  return tlsIdentity(settings.suite, keys, certificate, ...change, service.certificate);
 }
 
 /** @param certificate - DER, or the first one of a PEM file. @returns ms since 1970. */

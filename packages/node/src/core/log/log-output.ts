@@ -47,6 +47,8 @@ export interface CertificateOutput {
   readonly serviceCertificate: Uint8Array;
   /** Shown after `certificate`, for clients that know only the previous service certificate. */
   readonly introduction?: Uint8Array;
+  /** That previous certificate, for clients that know only its fingerprint. */
+  readonly introducer?: Uint8Array | undefined;
 }
 
 export type SnapshotOutput =

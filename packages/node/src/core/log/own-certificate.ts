@@ -38,7 +38,7 @@ export class OwnCertificate {
     const changes = committed.changedAt(endorsedCertificates.name) + committed.changedAt(serviceInfo.name);
     if (changes === this.#followedChanges) return;
     this.#followedChanges = changes;
-    const { certificate, introduction } = this.#services.in(committed);
+    const { certificate, introduction, introducer } = this.#services.in(committed);
     const isSameService = equalBytes(certificate, this.#shownService);
     // A joiner can have the introduction before its own record.
     const given = isSameService ? this.#current.pem : undefined;
@@ -52,7 +52,7 @@ export class OwnCertificate {
       type: "certificate",
       certificate: this.#current.der,
       serviceCertificate: certificate,
-      ...(introduction === undefined ? {} : { introduction }),
+      ...(introduction === undefined ? {} : { introduction, introducer }),
     });
   }
 }

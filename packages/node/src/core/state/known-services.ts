@@ -31,6 +31,8 @@ export interface CurrentService extends ServiceKeys {
   readonly previous: PreviousService | undefined;
   /** The service certificate, signed with the previous key, DER. Undefined if there was none. */
   readonly introduction?: Uint8Array | undefined;
+  /** The certificate of the key that has signed the introduction, DER. */
+  readonly introducer?: Uint8Array | undefined;
 }
 
 export class KnownServices {
@@ -73,7 +75,8 @@ export class KnownServices {
         nodes: Object.keys(rotation.certificates),
       };
     const introduction = rotation && pemDecode("CERTIFICATE", rotation.introduction);
-    const shown = { certificate, previous: previous || undefined, introduction };
+    const introducer = rotation && pemDecode("CERTIFICATE", rotation.previous);
+    const shown = { certificate, previous: previous || undefined, introduction, introducer };
     if (serviceId === this.#given.id) return { ...this.#given, ...shown };
     const wrapped = rotation?.keys[id];
     const key = wrapped && encryption?.wrapping.unwrap(encryption.privateKey, fromBase64(wrapped));

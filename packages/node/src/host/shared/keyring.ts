@@ -66,6 +66,8 @@ export interface Keyring {
    * changed.
    */
   readonly introduction?: Uint8Array;
+  /** The certificate of that previous key, DER. No file keeps it, because the ledger has it. */
+  readonly introducer?: Uint8Array | undefined;
 }
 
 /** Reads the certificate of a service. @throws NodeError `wrong-service` for anything else. */
@@ -152,7 +154,7 @@ export function acceptKeyring(suite: CryptoSuite, node: NodeKeys, pinned: Uint8A
 
 /**
  * What the node shows to clients.
- * @param chain - Its certificate, DER, and then the introduction of the service, if there is one.
+ * @param chain - Its certificate, DER, and then those of the service.
  */
 export function tlsIdentity(suite: CryptoSuite, node: NodeKeys, ...chain: readonly Uint8Array[]): TlsIdentity {
   const certificate = chain.map((der) => pemEncode("CERTIFICATE", der)).join("");
@@ -165,8 +167,8 @@ export function tlsIdentity(suite: CryptoSuite, node: NodeKeys, ...chain: readon
  */
 export function renewedKeyring(
   suite: CryptoSuite,
-  { introduction: _, ...before }: Keyring,
-  { certificate, serviceCertificate, introduction }: Omit<CertificateOutput, "type">,
+  { introduction: _, introducer: __, ...before }: Keyring,
+  { certificate, serviceCertificate, introduction, introducer }: Omit<CertificateOutput, "type">,
 ): Keyring {
   const { service, formerServices = [] } = before;
   const isNewService = !suite.equal(service.certificate, serviceCertificate);
@@ -175,7 +177,7 @@ export function renewedKeyring(
     certificate,
     service: { ...service, certificate: serviceCertificate },
     formerServices: isNewService ? [...formerServices, service.certificate] : formerServices,
-    ...(introduction === undefined ? {} : { introduction }),
+    ...(introduction === undefined ? {} : { introduction, introducer }),
   };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { distrust } from "./certificates.js";
+import { distrust } from "./distrust.js";
 
 /** An error of `fetch`, which wraps the one of the connection. */
 function failed(code: string): Error {
