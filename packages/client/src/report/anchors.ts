@@ -30,7 +30,7 @@ export interface Anchoring {
   readonly policy: WitnessPolicy | undefined;
   /** Set if others publish the log. It says how the end of a report gets a time stamp then. */
   readonly advice?: string;
-  /** After a failover, another copy of the log answers. Then the search begins again. Default: 1. */
+  /** After a failover, another copy of the log answers, so the search begins again. Default: 1. */
   readonly attempts?: number | undefined;
   /** @returns undefined if the file is to stay as it is. */
   find(file: () => FileContent): Promise<Anchors | undefined>;

@@ -41,7 +41,7 @@ export function anchoringIn(own: OwnLog): Anchoring {
   };
 }
 
-/** For a ledger that publishes no longer. Like a command, it takes the time stamps that are there. */
+/** For a ledger that no longer publishes. It takes the time stamps that are there. */
 export function earlierStamps(log: LogSource, advice: string): Anchoring {
   return {
     policy: undefined,

@@ -151,7 +151,7 @@ export class Keeper {
   }
 
   async #noteServed(head: Head, state: NodeState): Promise<void> {
-    // With an archive, a node would not fetch older entries from the others, and the log needs them.
+    // With an archive, a node would not fetch the older entries, which its log needs.
     const served: Served = { archive: isAlone(state) ? settingsIn(head).backup?.place : undefined };
     if (this.#served === JSON.stringify(served)) return;
     await noteSettings(this.#plan.dataDir, "served", served);

@@ -100,10 +100,14 @@ export const SERVICE_ROUTES = {
   /** The key, the checkpoint and the time stamps of a folder's log, as its ledger keeps them. */
   "GET /node/log": { sender: "owner", ways: ["client", "forwarded"], cost: "memory" },
   "POST /node/log": { sender: "owner", ways: ["client", "forwarded"], cost: "memory" },
-  /** The log that the nodes publish, and their backup. The keeper of the primary answers. */
+  /**
+   * The log that the nodes publish, and their backup. The keeper of the primary answers. A round
+   * ends with an entry, so only the built-in applications have a keeper. There, anyone who may ask
+   * for a round has a key, or may write anyway.
+   */
   "GET /node/checkpoints": { sender: "inspector", ways: ["client", "forwarded"], cost: "memory" },
   "GET /node/checkpoints/file": { sender: "inspector", ways: ["client", "forwarded"], cost: "files" },
-  "GET /node/checkpoints/round": { sender: "inspector", ways: ["client", "forwarded"], cost: "entry" },
+  "GET /node/checkpoints/round": { sender: "inspector", ways: ["client", "forwarded"], cost: "files" },
   "GET /node/backup": { sender: "inspector", ways: ["client", "forwarded"], cost: "files" },
   "GET /openapi.json": { sender: "inspector", ways: ["client", "web"], cost: "memory" },
   "GET /node/quotes": { sender: "anybody", ways: ["client", "web"], cost: "memory" },

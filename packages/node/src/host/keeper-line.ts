@@ -19,7 +19,7 @@ export class KeeperLine {
     this.#hostOf = hostOf;
   }
 
-  /** It may be as old as this node's last commit. Undefined while the node cannot read its state. */
+  /** It is as old as this node's last commit. Undefined while the node cannot read its state. */
   get head(): KeptHead | undefined {
     const host = this.#hostOf();
     return host?.stopping.aborted === false ? unlessThrown(LostPageError, () => host.core.keptHead) : undefined;
