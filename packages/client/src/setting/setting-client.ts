@@ -1,6 +1,7 @@
 /** The client of a setting. It has all that the client of a folder has. */
+import { errorCode, fieldsOf } from "@sealane/wire";
 import type { Setting } from "@sealane/wire/internal";
-import type { CallOptions } from "../call-options.js";
+import { type CallOptions, callOptionsOf } from "../call-options.js";
 import { TIMEOUT_MS_DEFAULT } from "../calls.js";
 import type { Clock } from "../clock.js";
 import { ClientError, type Distrust, malformed } from "../errors.js";
@@ -61,8 +62,14 @@ export class SettingClient extends NodeClient {
     return this.serviceCertificate;
   }
 
-  backupStatus(): Promise<unknown> {
-    return this.call("GET /node/backup");
+  async backupStatus(): Promise<object> {
+    const answer = await this.call("GET /node/backup").catch((error: unknown) => {
+      if (errorCode(error) !== "not-found") throw error;
+    });
+    const { status } = fieldsOf(answer);
+    if (status === undefined) throw new TypeError("this service keeps no backup. Start one of its nodes with --backup");
+    const { txId, isCurrent, error } = fieldsOf(status);
+    return { txId, isCurrent, error };
   }
 
   override receipt(txId: string, options?: ReceiptOptions): Promise<VerifiedReceipt> {
@@ -70,7 +77,16 @@ export class SettingClient extends NodeClient {
   }
 
   override proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof> {
-    return this.#withCertificate(() => super.proof(subject, options), options);
+    const prove = (asked?: ProofRequest) => super.proof(subject, asked);
+    return this.#withCertificate(async () => {
+      const [{ anchoredProof }, { servedLog }] = await Promise.all([
+        import("../report/own-log.js"),
+        import("../report/served-log.js"),
+      ]);
+      const own = await servedLog(this, callOptionsOf(options ?? {}));
+      const { serviceCertificate = this.serviceCertificate } = options ?? {};
+      return own === undefined ? prove(options) : anchoredProof(own, prove, { ...options, serviceCertificate });
+    }, options);
   }
 
   override report(options?: ReportOptions): Promise<ReportStream> {
