@@ -15,9 +15,18 @@ export const AUDIT_APP = "sealane/audit/app";
 /** This name in the place of a file means the default application. */
 export const RECORDS_APP = "records";
 
-/** @returns undefined for the default application, unless a file has its name. */
+/** This name in the place of a file means the default application behind API keys. */
+export const LOG_APP = "sealane/log";
+
+/** @returns undefined for a built-in application. A file may have the name of the default one. */
 export function moduleOf(given: string | undefined): string | undefined {
+  if (given === LOG_APP) return undefined;
   return given === RECORDS_APP && statSync(given, { throwIfNoEntry: false })?.isFile() !== true ? undefined : given;
+}
+
+/** @returns undefined for the default application, which lets everybody in. */
+export function guardedApp(given: string | undefined): string | undefined {
+  return given === LOG_APP ? given : moduleOf(given);
 }
 
 export function appFileOf(given: string): string {
@@ -29,6 +38,7 @@ export function appFileOf(given: string): string {
 
 /** @throws {CliError} unless the module exports an application. */
 export async function readApp(path: string): Promise<App> {
+  if (path === LOG_APP) return (await import("@sealane/node/internal")).logApp;
   if (moduleOf(path) === undefined) return (await import("@sealane/node")).recordsApp;
   const app = await importDefault<App>(appFileOf(path));
   if (app?.routes !== undefined && app.name !== undefined) return app as App; // `defineApp` made it

@@ -2,7 +2,7 @@
 import type { RecordsClient } from "@sealane/client";
 import type { Embedded } from "@sealane/embedded";
 import { errorCode, errorMessage, safeText } from "@sealane/wire";
-import { importLike, readApp } from "./app.js";
+import { importLike, LOG_APP, readApp } from "./app.js";
 import { CliError } from "./cli-error.js";
 import { headersOf, type Service, type ServiceOptions } from "./connection.js";
 import { nativeSuite, readCertificate } from "./inputs.js";
@@ -42,7 +42,7 @@ async function explained(cause: unknown, folder: string, { app, as }: ServiceOpt
   if (code === "unauthenticated" && as === undefined) return say("Or name the caller with --as and --as-role");
   if (code !== "not-found" || app !== undefined) return cause;
   const { embeddedApp: name = "records" } = (await (await import("@sealane/node/embedded")).readFolder(folder)) ?? {};
-  return name === "records"
+  return name === "records" || name === LOG_APP
     ? cause
     : say(`Unless a program has it open, the application "${safeText(name)}" needs --app`);
 }

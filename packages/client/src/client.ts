@@ -104,7 +104,11 @@ export class ServiceClient implements RecordsClient {
     const deadline = this.#calls.deadline(options);
     const headers = headersOf(options.headers);
     const rebuild = async (txId: string, status: WriteStatus) => {
-      return { txId, status, key: await keyAppendedIn(this, txId, this.#calls.restOf(deadline)) };
+      return {
+        txId,
+        status,
+        key: await keyAppendedIn(this, { txId, prefix: options.prefix }, this.#calls.restOf(deadline)),
+      };
     };
     const writeOf = (text: string): Write<ReturnType<typeof parseAppendAnswer>> => ({
       question: { ...write("POST", path, `{"value":${text}${members}}`, json(parseAppendAnswer)), headers },

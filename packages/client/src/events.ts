@@ -52,13 +52,22 @@ export function appendResult({ key, txId, unchanged, hasOtherValue }: ReturnType
 
 /** Finds the key of an append whose answer was lost. The append was alone in its entry. */
 export async function keyAppendedIn(
-  client: Pick<Client, "changes">,
-  txId: string,
+  client: Pick<Client, "call" | "changes">,
+  { txId, prefix }: { readonly txId: string; readonly prefix: string | undefined },
   options: CallOptions,
 ): Promise<string> {
   const { seqno } = parseTxId(txId);
-  for await (const { writes } of client.changes({ ...options, from: seqno, to: seqno })) {
-    for (const [key] of writes) return key;
+  try {
+    for await (const { writes } of client.changes({ ...options, from: seqno, to: seqno })) {
+      for (const [key] of writes) return key;
+    }
+  } catch (error) {
+    // A limited API key may not read the changes. Nodes of 0.5.0 have no other way, and no such keys.
+    if (!(error instanceof ClientError && error.code === "forbidden")) throw error;
+    const { key } = fieldsOf(
+      await client.call("GET /events/own/:txId", { ...options, params: { txId }, query: { prefix } }),
+    );
+    if (typeof key === "string") return key;
   }
   throw new ClientError("bad-answer", `a node shows no record in transaction ${txId}`, { retryable: false });
 }

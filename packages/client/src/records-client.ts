@@ -130,6 +130,8 @@ export interface AppendedEvent<Value = unknown> {
   readonly caller?: string | undefined;
   /** Set if a program has named the caller with `as`, and nothing has checked that name. */
   readonly isProgramsWord?: true | undefined;
+  /** The user whose API key has vouched for the name in `as`. A folder has no keys. */
+  readonly via?: string | undefined;
   /**
    * Set if a handler or a migration has changed or removed the record, as 0.5.0 has allowed.
    * `value` is still the one that was appended, or undefined if its history is out of reach.

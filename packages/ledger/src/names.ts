@@ -20,6 +20,8 @@ export const NODE_FILES = {
   memberKey: "member0.private.pem",
   memberEncryptionKey: "member0.encryption.private.pem",
   recoveryKey: "recovery-key.pem",
+  /** The first node of a served log keeps the setting with the first API key here. */
+  setting: "setting.txt",
   /** The folder in which the programs of an embedded ledger note how far its backup is. */
   backingUp: "backing-up",
   archives: "archives.json",

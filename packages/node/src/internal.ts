@@ -1,4 +1,6 @@
 /** Entry point `@sealane/node/internal`, for sibling packages. It is not promised. */
+
+export { logApp } from "./app/log/log-app.js";
 export type { KeeperQuestion } from "./core/features/keeper/keeper.js";
 export type { ApiRequest } from "./host/api/api-server.js";
 export { backupSourceIn, noteBackupIn } from "./host/directory/backup-source.js";
@@ -6,6 +8,8 @@ export { entriesText } from "./host/directory/damage-list.js";
 export { DataDir } from "./host/directory/data-dir.js";
 export type { KeeperLine } from "./host/keeper-line.js";
 export { keeperLineOf } from "./host/local-node.js";
+export { servesLog } from "./host/log/served-log.js";
+export { settingOf } from "./host/log/setting-file.js";
 export type { NodePorts, PortHandlers } from "./host/ports.js";
 export { type RepairedFiles, repairFiles } from "./host/repair/repair-files.js";
 export { type Clock, pause } from "./host/shared/clock.js";

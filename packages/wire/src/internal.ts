@@ -22,7 +22,7 @@ export {
   MARK_CHARS,
   readEventRow,
 } from "./event-key.js";
-export { callerParts, isCaller } from "./program-caller.js";
+export { callerParts, isCaller, vouchedName } from "./program-caller.js";
 export { isRecoveryName, recoveryName } from "./recovery-name.js";
 export { reservedFor } from "./reserved-caller.js";
 export { withLongEscapes } from "./safe-text.js";

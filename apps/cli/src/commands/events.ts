@@ -65,8 +65,10 @@ function oneTag(tag: string, earlier: string | undefined): string {
   return tag;
 }
 
-function lineOf({ key, time, caller, isProgramsWord, isChanged, value }: AppendedEvent): string {
-  const who = caller === undefined ? [] : [`by ${JSON.stringify(caller)}${isProgramsWord ? " (unverified)" : ""}`];
+function lineOf({ key, time, caller, isProgramsWord, via, isChanged, value }: AppendedEvent): string {
+  const voucher = via === undefined ? "" : ` via ${JSON.stringify(via)}`;
+  const marks = `${isProgramsWord ? " (unverified)" : ""}${voucher}`;
+  const who = caller === undefined ? [] : [`by ${JSON.stringify(caller)}${marks}`];
   const what = value === undefined ? [] : [writeJson(value)];
   return [key, time, ...who, ...(isChanged ? ["(its record was changed later)"] : []), ...what].join("  ");
 }

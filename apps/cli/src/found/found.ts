@@ -11,7 +11,7 @@ import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
-import { AUDIT_APP, moduleOf, readApp } from "../app.js";
+import { AUDIT_APP, guardedApp, readApp } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import { newServiceOf } from "../commands/node-checks.js";
 import { apiKeyIn } from "../governance/users.js";
@@ -40,7 +40,7 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
   if (!(await lstat(dirname(target)).catch(unlessMissing)))
     throw new CliError(`the directory "${dirname(folder)}" does not exist. Make it first`);
   if (typed.role !== undefined && typed.user === undefined) throw usageError("--role needs --user");
-  const file = moduleOf(typed.app);
+  const file = guardedApp(typed.app);
   const appName = file && (await readApp(file)).name;
 
   const flags = await completed(io, typed);
@@ -120,7 +120,7 @@ async function fill(dir: string, { flags, places, service, appName, names, votes
     signal,
   });
   for (const place of places)
-    await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, moduleOf(flags.app)));
+    await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, guardedApp(flags.app)));
   await writeAtomically(join(dir, NODE_FILES.service), serviceCertificate);
   return { nodeIds, fingerprint: serviceIdOf(serviceCertificate) };
 }

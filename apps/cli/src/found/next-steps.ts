@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { formatAddress } from "@sealane/wire";
-import { moduleOf } from "../app.js";
+import { guardedApp, moduleOf } from "../app.js";
 import { shell } from "../shell.js";
 import { type FoundFlags, isThisMachine, type PlannedNode, SETTINGS_FILE, USER_KEY_FILE } from "./plan.js";
 
@@ -65,7 +65,7 @@ function using({ folder, flags: { app }, places, names: [name], fingerprint }: F
     `  sealane status --member-key ${key}`,
     "Tell auditors the fingerprint of the service's key. They compare it with that of their files.",
     `fingerprint: ${fingerprint}`,
-    ...(moduleOf(app) === undefined
+    ...(guardedApp(app) === undefined
       ? ["Without an application, anybody who reaches a node may read and write its records."]
       : []),
   ];

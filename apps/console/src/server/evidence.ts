@@ -53,8 +53,8 @@ function shown(
 }
 
 function fieldText(label: string, text: string): string {
-  const { caller, isProgramsWord } = callerParts(text);
-  if (label === "Caller" && isProgramsWord) return `${caller} (unverified)`;
+  const { caller, isProgramsWord, via } = callerParts(text);
+  if (label === "Caller" && isProgramsWord) return `${caller} (unverified)${via === undefined ? "" : ` via ${via}`}`;
   return text.length > FIELD_CHARS_MAX ? `${text.slice(0, FIELD_CHARS_MAX)}… (the file has the rest)` : text;
 }
 

@@ -61,6 +61,8 @@ export interface Circumstances extends Pick<EndpointRequest, "caller" | "now" | 
   readonly ledgerMs?: number;
   /** Set in an embedded ledger. It waits for no other node, so a write may switch to these. */
   readonly newestFormats?: Formats | undefined;
+  /** @internal Whether each call must pass the gate of a log. */
+  readonly hasGate?: boolean;
   /** Whether a recent entry has the write with this id. */
   readonly isExecuted?: (writeId: string) => boolean;
 }

@@ -1,13 +1,16 @@
 /** Says under which names an application runs a ledger. `ownership.ts` has the rules. */
 import type { App } from "./app.js";
-import { type AppClaim, DEFAULT_APP } from "./ownership.js";
+import { logApp } from "./log/log-app.js";
+import { type AppClaim, DEFAULT_APP, LOG_APP } from "./ownership.js";
 import { recordsApp } from "./records-app.js";
 
 /** @param app - Undefined if the operator has given none. */
 export function claimOf(app: App | undefined): AppClaim {
   if (app === undefined) return { name: DEFAULT_APP, names: [DEFAULT_APP] };
+  if (app === logApp) return { name: LOG_APP, names: [LOG_APP] };
   if (isDefault(app)) return { name: DEFAULT_APP, names: undefined };
-  return { name: ownName(app.name), names: [app.name, ...(app.formerNames ?? [])].map(ownName) };
+  const name = app.name === LOG_APP ? `${LOG_APP} (not the built-in one)` : ownName(app.name);
+  return { name, names: [name, ...(app.formerNames ?? []).map(ownName)] };
 }
 
 /** A copy of the default application that knows callers is another application. */

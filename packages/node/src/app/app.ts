@@ -13,6 +13,7 @@ import { endpointsOf, type HandlersByKind } from "./deprecated.js";
 import type { Description, Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
 import { IDEMPOTENCY_KEY } from "./first-answers.js";
 import { checkMigrations, type Migration } from "./migrations.js";
+import { AS_HEADER } from "./naming.js";
 import type { SendableResult } from "./result-types.js";
 import type { Scheduled } from "./schedule.js";
 
@@ -161,6 +162,8 @@ export function defineApp<
       ...TRACE_CONTEXT,
       ...CONDITIONS,
       MEMBER_PASS,
+      // A node must see this header to refuse it.
+      AS_HEADER,
       ...authenticate.flatMap((authenticator) => authenticator.headers ?? []),
     ]),
   ];

@@ -3,7 +3,8 @@
  * (docs/spec/node.md §7). Otherwise one forgotten option would put the default application,
  * which lets everybody in, in front of the data.
  */
-import { type Reader, type Transaction, u64, utf8Text } from "@sealane/kv";
+import { type Reader, type StateReader, type Transaction, u64, utf8Text } from "@sealane/kv";
+import { lastChangeOf } from "@sealane/ledger/append";
 import { MIGRATIONS_TABLE } from "@sealane/ledger/internal";
 import { fromUtf8, safeText } from "@sealane/wire";
 import { SINGLE } from "../base/tables.js";
@@ -11,6 +12,9 @@ import { hasHadCallers } from "./migration-runs.js";
 
 /** The name of the default application, and of its only map. */
 export const DEFAULT_APP = "records";
+
+/** The default application behind a gate that lets only users with an API key in. */
+export const LOG_APP = "sealane/log";
 
 const TABLE = "public:sealane.service.application";
 const KEY = u64.encode(SINGLE);
@@ -64,10 +68,16 @@ export function recordedApp(state: Reader): string | undefined {
   return bytes && fromUtf8(bytes);
 }
 
-/** Any application may take over from the default one. */
+/** Any application may take over from the default one. That one also runs a log, with its gate. */
 export function mayRun(names: AppClaim["names"], owner: Owner): boolean {
   if (names === undefined || owner === DEFAULT_APP) return true;
-  return owner === null ? names[0] !== DEFAULT_APP : names.includes(owner);
+  if (owner === null) return names[0] !== DEFAULT_APP && names[0] !== LOG_APP;
+  return names.includes(owner) || (owner === LOG_APP && names[0] === DEFAULT_APP);
+}
+
+/** Whether any entry has ever added a user. The removal of the last one does not change that. */
+export function hasHadUsers(state: StateReader): boolean {
+  return lastChangeOf(state, USERS) > 0;
 }
 
 /** The default application never replaces the name of another one, so a ledger stays protected. */
@@ -86,6 +96,7 @@ export function recordApp(tx: Transaction, claim: AppClaim): void {
 export function otherAppText(subject: string, owner: Owner, name: string): string {
   const whose = owner === null ? "an application of its own" : `the application "${safeText(owner)}"`;
   const give = "Give that one with --app (in a program: app).";
+  if (name === LOG_APP) return `${subject} belongs to ${whose}, so ${LOG_APP} cannot serve it. ${give}`;
   if (name === DEFAULT_APP) {
     const named = `To let everybody in, ask for the default one: --app ${DEFAULT_APP} (in a program: app: recordsApp).`;
     return `${subject} belongs to ${whose}, and none was given. ${give} ${named}`;

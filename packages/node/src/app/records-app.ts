@@ -11,10 +11,11 @@ import { defineApp } from "./app.js";
 import { everyone } from "./callers.js";
 import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
 import { changes, history, read, write } from "./endpoint.js";
+import { keyHolders } from "./log/gate.js";
 import { DEFAULT_APP } from "./ownership.js";
 import { runBatch } from "./records/batch.js";
 import { changed, conditionOf, fits, remove, store } from "./records/change.js";
-import { appendEndpoint, eventsEndpoint } from "./records/event-endpoints.js";
+import { appendEndpoint, eventsEndpoint, ownEventEndpoint } from "./records/event-endpoints.js";
 import { bodyWith, PAGE_BYTES_MAX, PAGE_RECORDS_MAX, recordKey, records } from "./records/stored.js";
 import { detailed } from "./reply.js";
 
@@ -29,6 +30,7 @@ const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   "POST /records": ["if", "atomic"],
   "POST /events": ["prefix", "follows"],
   "GET /events": ["prefix", "caller", "tag", "since", "until", "after", "limit", "order"],
+  "GET /events/own/:txId": ["prefix"],
 };
 
 const app = defineApp({
@@ -134,12 +136,15 @@ const app = defineApp({
     }),
     "POST /events": appendEndpoint,
     "GET /events": eventsEndpoint,
+    "GET /events/own/:txId": ownEventEndpoint,
   },
 });
 
 /** Anyone may read and write all records. It is for trying Sealane, and for private networks. */
 export const recordsApp: typeof app = {
   ...app,
+  // The ledger may switch on the gate of a log at any time.
+  headers: [...new Set([...app.headers, ...(keyHolders.headers ?? [])])],
   // `browse: everyone` would open all maps of a service whose node was started without its `--app`.
   browsedMaps: new Set([records.name]),
   routes: app.routes.map((route) => ({ ...route, parameters: PARAMETERS[nameOf(route)] ?? [] })),

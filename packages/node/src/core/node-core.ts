@@ -8,6 +8,7 @@
 
 import type { FrameVerdict } from "@sealane/channel";
 import type { Replica } from "@sealane/consensus";
+import type { StateReader } from "@sealane/kv";
 import type { LedgerEntry } from "@sealane/ledger/append";
 import { lastTime } from "@sealane/ledger/append";
 import { type NodeId, type Seqno, seqno } from "@sealane/wire";
@@ -233,8 +234,16 @@ export class NodeCore {
   snapshotSender(certificate: Uint8Array | undefined): "node" | "anybody" | undefined {
     const id = this.#parts.callers.idOf(certificate);
     if (id !== undefined && this.isOnRecord(id)) return "node";
-    const inspect = this.#parts.execution.fitness.inspectRule(this.#log.store.read("latest"));
-    return typeof inspect === "function" ? undefined : "anybody";
+    const [{ fitness }, latest] = [this.#parts.execution, this.#log.store.read("latest")];
+    return typeof fitness.inspectRule(latest) === "function" || !fitness.hasCaughtUp(latest) ? undefined : "anybody";
+  }
+
+  /** @internal The state of a node that serves a log, and otherwise undefined. */
+  get logState(): Readonly<Record<"latest" | "committed", StateReader>> | undefined {
+    const { store } = this.#log;
+    return this.#parts.execution.isLog
+      ? { latest: store.read("latest"), committed: store.read("committed") }
+      : undefined;
   }
 
   /**

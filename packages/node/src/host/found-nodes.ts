@@ -3,6 +3,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Address } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
 import { defineApp } from "../app/app.js";
+import { logApp } from "../app/log/log-app.js";
+import { LOG_APP } from "../app/ownership.js";
 import type { RunningNode } from "./running-node.js";
 import { StandIns } from "./shared/stand-ins.js";
 import type { NewService, NodeOptions } from "./start/options.js";
@@ -46,7 +48,8 @@ export async function foundNodes(
   founding: Founding,
 ): Promise<{ readonly serviceCertificate: string; readonly nodeIds: readonly string[] }> {
   const { nodes: plans, service, voters, actions = [], appName } = founding;
-  const app = appName === undefined ? {} : { app: defineApp({ name: appName, endpoints: {} }) };
+  const app =
+    appName === undefined ? {} : { app: appName === LOG_APP ? logApp : defineApp({ name: appName, endpoints: {} }) };
   const failure = new AbortController();
   const signal = AbortSignal.any([founding.signal, failure.signal]);
   const standIns = new StandIns();

@@ -10,6 +10,7 @@ import { countsForMajorities, type NodeState, standingOf, type UpgradeState } fr
 import { FaultError, unlessThrown } from "../base/errors.js";
 import type { Vitals } from "../base/vitals.js";
 import type { SkipAheadOutput } from "../core/features/holdings/skip-ahead.js";
+import type { NodeCore } from "../core/node-core.js";
 import { patienceOf } from "../core/state/config.js";
 import { isEndorsedFor } from "../core/state/identity.js";
 import type { FileEndpoint } from "./api/api-server.js";
@@ -178,6 +179,10 @@ export class LocalNode implements RunningNode {
 
   get upgrade(): UpgradeState | undefined {
     return unlessThrown(LostPageError, () => this.#host?.core.upgrade);
+  }
+
+  get logState(): NodeCore["logState"] {
+    return unlessThrown(LostPageError, () => this.#host?.core.logState);
   }
 
   get vitals(): Vitals | undefined {

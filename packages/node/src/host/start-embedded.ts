@@ -8,7 +8,7 @@ import { isStrayFile } from "@sealane/wire/internal";
 import { type App, defineApp } from "../app/app.js";
 import { claimOf } from "../app/app-claim.js";
 import { type Authenticator, everyone } from "../app/callers.js";
-import { type AppClaim, DEFAULT_APP, nameAfter, recordedApp } from "../app/ownership.js";
+import { type AppClaim, DEFAULT_APP, LOG_APP, nameAfter, recordedApp } from "../app/ownership.js";
 import { recordsApp } from "../app/records-app.js";
 import { nodeIdOf } from "../core/state/identity.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
@@ -219,7 +219,7 @@ function visitorClaim(name = DEFAULT_APP): AppClaim {
 }
 
 function standIn(name = recordsApp.name): App {
-  return name === recordsApp.name ? recordsApp : defineApp({ name, endpoints: {} });
+  return name === recordsApp.name || name === LOG_APP ? recordsApp : defineApp({ name, endpoints: {} });
 }
 
 /** Anyone who can call this node can read its keys too. So they may look at everything. */

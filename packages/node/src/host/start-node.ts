@@ -2,11 +2,13 @@
 
 import type { Curve } from "@sealane/crypto";
 import { type Address, formatAddress } from "@sealane/wire";
+import { LOG_APP } from "../app/ownership.js";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
-import { requireMayGrow } from "./directory/growing.js";
+import { claimIn, requireMayGrow } from "./directory/growing.js";
 import { type AttestedNode, type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { LocalNode } from "./local-node.js";
+import { serveLog, servesLog } from "./log/served-log.js";
 import { endorseOwnHost } from "./own-host.js";
 import { type NodePorts, type PortHandlers, Ports } from "./ports.js";
 import { guardProcess } from "./protected/guard-process.js";
@@ -55,15 +57,16 @@ export async function startWith(
   open: PortOpener = Ports.open,
 ): Promise<StartedNode> {
   await guardProcess(options);
-  const settings = { ...checked, suite: await withMlKem(checked.suite) };
+  const suite = await withMlKem(checked.suite);
   const { attestation } = options;
-  const { observer, environment } = settings;
+  const { observer, environment } = checked;
   const dataDir = new DataDir(options.dataDir, observer, attestation && formatOf(attestation), environment);
   await planFor(dataDir, options.service); // It checks before anything is made in the directory.
   await dataDir.claim();
   try {
     // Another node may have used the directory in the meantime.
     const { way, held, curve = "P-256" } = await planFor(dataDir, options.service);
+    const settings = { ...checked, suite, appClaim: await claimIn(dataDir, checked.appClaim) };
     const isGrowing = await requireMayGrow(dataDir, settings, options.public === true);
     const file = held?.file;
     const own = held?.type === "node" ? held : undefined;
@@ -87,10 +90,11 @@ export async function startWith(
     };
     const node = await LocalNode.start({ ...setup, peers: withPeers }, openPorts, async (site) => {
       const begun = await way(site);
-      await dataDir.noteEmbedded(undefined);
+      if (settings.appClaim.name !== LOG_APP) await dataDir.noteEmbedded(undefined);
       return begun;
     });
-    if (isGrowing && api !== undefined)
+    if (api !== undefined && servesLog(node)) await serveLog(node, dataDir, api, problems);
+    else if (isGrowing && api !== undefined)
       await setup.problems.watch("endorse its new host", endorseOwnHost(node, dataDir, api));
     return node;
   } catch (cause) {

@@ -99,6 +99,7 @@ const RECORDS_REQUESTS: Requests = {
   ],
   "POST /events": ["/events?prefix=a%2F", { value: { total: 900 } }],
   "GET /events": ["/events?prefix=a%2F&caller=ada&since=1970-01-01T00:00:00Z&limit=3&order=descending"],
+  "GET /events/own/:txId": ["/events/own/2.1?prefix=a%2F"],
   "POST /records with conditions": ["/records?atomic=true", { records: [{ key: "none", remove: true, if: "absent" }] }],
   "POST /records": [
     "/records?if=absent",

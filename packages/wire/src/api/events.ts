@@ -32,6 +32,7 @@ const EventsPage = knownFields({
       isChanged: optional(oneOf(true)),
       caller: optional(text(CALLER_CHARS_MAX)),
       isProgramsWord: optional(oneOf(true)),
+      via: optional(text(CALLER_CHARS_MAX)),
       time: Time,
       txId: TxIdText,
     }),

@@ -1,13 +1,13 @@
 /**
- * `POST /events` and `GET /events`. They need the entry's time and a hash, which no handler gets.
- * So they are made without `read` and `write`.
+ * The endpoints under `/events`. They need the entry's time and a hash, which no handler gets. So
+ * they are made without `read` and `write`.
  */
 import type { Reader, Transaction } from "@sealane/kv";
 import { lastTime } from "@sealane/ledger/append";
-import { formatTxId, utf8 } from "@sealane/wire";
+import { formatTxId, parseTxId, utf8 } from "@sealane/wire";
 import { isName, KEY_CHARS_MAX, nameRule } from "@sealane/wire/api";
 import { callerParts, EVENTS_PAGE_MAX, isCaller, shape } from "@sealane/wire/internal";
-import { malformed } from "../../base/errors.js";
+import { malformed, RequestError } from "../../base/errors.js";
 import { isDescending, numberIn } from "../../base/query.js";
 import { openPeriodIn } from "../../base/query-times.js";
 import { type Formats, formatsIn, restores, SINGLE, serviceFormats, takesAnyData } from "../../base/tables.js";
@@ -16,6 +16,7 @@ import { everyone, recordedId } from "../callers.js";
 import { describe, type ReadEndpoint, type WriteEndpoint } from "../endpoint.js";
 import { requirePrevious } from "../follows.js";
 import { detailed } from "../reply.js";
+import { firstEventFrom } from "./event-entries.js";
 import { appendEvent, type EventQuestion, eventWithId, findEvents, hasEvents, logPrefix, rowOf } from "./event-log.js";
 import { restoresIn } from "./event-tables.js";
 import { encodedValue, PAGE_BYTES_MAX, records } from "./stored.js";
@@ -52,6 +53,7 @@ const acceptList = acceptWith(LIST, undefined);
 
 export const appendEndpoint: WriteEndpoint = { type: "write", description: describe(APPEND), run: append };
 export const eventsEndpoint: ReadEndpoint = { type: "read", description: describe(LIST), run: list };
+export const ownEventEndpoint: ReadEndpoint = { type: "read", description: describe(LIST), run: ownEvent };
 
 function append(tx: Transaction, request: RoutedRequest, circumstances: Circumstances): unknown {
   const { value, tags = [], id } = acceptAppend(tx, request, circumstances).body as shape.TypeOf<typeof Body>;
@@ -104,6 +106,22 @@ function list(state: Reader, request: RoutedRequest, circumstances: Circumstance
   passTo(order.reverse ? 0 : Number.POSITIVE_INFINITY);
   const isUnknown = count === 0 && question.prefix !== "" && !hasEvents(state, circumstances.suite, question.prefix);
   return { ...page(null), ...(isUnknown && { isUnknownLog: true }) };
+}
+
+/** A client whose answer was lost knows only the transaction, and may have no right to read it. */
+function ownEvent(state: Reader, request: RoutedRequest, circumstances: Circumstances): object {
+  acceptList(state, request, circumstances);
+  const asked = parseTxId(request.params.txId ?? "");
+  const key = firstEventFrom(state, circumstances.suite, logPrefix(request.query.prefix), asked.seqno);
+  const row = key === undefined ? undefined : rowOf(state, key);
+  const isOwn = row !== undefined && senderOf(row.caller) === senderOf(recordedId(circumstances.caller));
+  if (isOwn && formatTxId(row.txId) === formatTxId(asked)) return { key };
+  throw new RequestError("not-found", `Transaction ${formatTxId(asked)} has appended no event of yours to this log.`);
+}
+
+/** The user who has vouched for a name, or else the caller. */
+function senderOf(recorded: string | undefined): string | undefined {
+  return recorded && (callerParts(recorded).via ?? recorded);
 }
 
 /** The restores that may have lost events of the period, in the order of the list. */

@@ -9,9 +9,9 @@
  * The version of the first row tells the next such entry whether a stretch lies between them. That
  * also holds if a node of release 0.5.0 has written that stretch.
  */
-import type { StateReader, Transaction } from "@sealane/kv";
+import type { Reader, StateReader, Transaction } from "@sealane/kv";
 import { lastChangeOf } from "@sealane/ledger/append";
-import { concatBytes, equalBytes, utf8 } from "@sealane/wire";
+import { concatBytes, equalBytes, fromUtf8, utf8 } from "@sealane/wire";
 import { isLogPrefix } from "./event-log.js";
 import {
   bigEndian,
@@ -61,13 +61,22 @@ export function entriesOfLog(read: () => StateReader, suite: Hash, prefix: strin
   };
 }
 
+/** @returns the key of a log's first event in this entry or a later one. */
+export function firstEventFrom(state: Reader, suite: Hash, prefix: string, from: number): string | undefined {
+  const scope = scopeOf(suite, prefix);
+  let next = seek(state, scope, from);
+  while (next !== undefined && next.seqno < from) next = firstIn(state, scope, { gt: next.key });
+  const key = next && state.get(INDEX, next.key);
+  return key && fromUtf8(key);
+}
+
 interface Found {
   readonly key: Uint8Array;
   readonly seqno: number;
 }
 
 /** A binary search for the first event from an entry on. Its time and its number both only grow. */
-function seek(state: StateReader, scope: Uint8Array, from: number): Found | undefined {
+function seek(state: Reader, scope: Uint8Array, from: number): Found | undefined {
   let start = scope;
   for (const bytes of [TIME_BYTES, NUMBER_BYTES]) {
     // The largest value at which the events before that entry have not ended.
@@ -83,11 +92,7 @@ function seek(state: StateReader, scope: Uint8Array, from: number): Found | unde
   return firstIn(state, scope, { gte: start });
 }
 
-function firstIn(
-  state: StateReader,
-  prefix: Uint8Array,
-  from: { gt: Uint8Array } | { gte: Uint8Array },
-): Found | undefined {
+function firstIn(state: Reader, prefix: Uint8Array, from: { gt: Uint8Array } | { gte: Uint8Array }): Found | undefined {
   const [[key] = []] = state.entries(INDEX, { prefix, limit: 1, ...from });
   return key && { key, seqno: state.versionOf(INDEX, key)?.seqno ?? 0 };
 }

@@ -192,7 +192,7 @@ export class Dispatch implements Feature {
     const { config, execution, forwarder, log } = this.#parts;
     const { route, input, path } = this.#route(request, from);
     const requireRight = (): void => {
-      if (route.right.sender === "inspector") this.#requireInspector(input, path, nowMs);
+      if (route.right.sender === "inspector") this.#requireInspector(route, input, path, nowMs);
       if (route.right.sender === "owner" && config.isEmbedded !== true && !this.#isTrusted(input.node))
         throw new RequestError("forbidden", "Only a node, or a program that has opened a folder, may ask this.");
     };

@@ -14,9 +14,11 @@ import type { GuardedRoute, HistoryRoute } from "../../app/app.js";
 import { type Caller, identify, type Rule, requireAllowed } from "../../app/callers.js";
 import type { KeyHistory, MapHistory, ReadEndpoint } from "../../app/endpoint.js";
 import { unknownIssuer } from "../../app/jwt.js";
+import { keyHolders, passGate } from "../../app/log/gate.js";
+import { AS_HEADER } from "../../app/naming.js";
 import { Random } from "../../app/random.js";
 import { withDetails } from "../../app/reply.js";
-import { failureText, RequestError, toRequestError } from "../../base/errors.js";
+import { failureText, malformed, RequestError, toRequestError } from "../../base/errors.js";
 import type { Outputs } from "../../base/outputs.js";
 import { type Answer, type Answering, guard, jsonAnswer, refusal } from "../../base/request.js";
 import { nameOf, type RoutePattern } from "../../base/routing.js";
@@ -43,11 +45,15 @@ export interface ExecutionParts {
 type ReadRoute = GuardedRoute & Pick<ReadEndpoint, "run">;
 type Resume = (read: () => void) => void;
 
+const OF_A_LOG = [keyHolders];
+const TAKES_NO_NAME = 'This service takes no "as", because its application finds out who calls. Leave it out.';
+
 export class Execution {
   readonly waiters = new ReadWaiters();
   readonly fitness: Fitness;
   readonly #parts: ExecutionParts;
   readonly #random: Random;
+  readonly #readsNames: boolean;
   readonly #newestFormats: Circumstances["newestFormats"];
   readonly #isExecuted = (writeId: string): boolean => this.#parts.log.state.writeIds.isExecuted(writeId);
 
@@ -55,7 +61,8 @@ export class Execution {
     this.#parts = parts;
     this.#random = new Random(parts.config.suite);
     this.fitness = new Fitness(parts.config);
-    const { isEmbedded, release = THIS_RELEASE } = parts.config;
+    const { app, isEmbedded, release = THIS_RELEASE } = parts.config;
+    this.#readsNames = app.authenticate.some(({ headers }) => headers?.includes(AS_HEADER));
     this.#newestFormats = isEmbedded ? { formats: release.formats, release: release.name } : undefined;
   }
 
@@ -88,12 +95,16 @@ export class Execution {
     return this.orExplain(route, () => route.run(state, request, this.circumstances(route, state, request, nowMs)));
   }
 
+  get isLog(): boolean {
+    return this.fitness.isLog(this.#parts.log.store.read("latest"));
+  }
+
   /** @param isOpen - Whether the request may do without a caller. */
   identify(state: Reader, request: RoutedRequest, isOpen: boolean, nowMs: number): Caller | undefined {
     const { app, suite, tokens } = this.#parts.config;
     const { machine, issuers } = this.#parts;
     const unknownKey = (issuer: string, kid: string | undefined) => issuers.handleUnknownKey(issuer, kid, nowMs);
-    const caller = identify(app.authenticate, request, {
+    const caller = identify(this.isLog ? OF_A_LOG : app.authenticate, request, {
       state,
       now: machine.timeOfDay(nowMs),
       suite,
@@ -115,19 +126,29 @@ export class Execution {
 
   /**
    * Finds out who calls, and what else a handler needs.
-   * @throws RequestError `unauthenticated` for wrong credentials; `no-primary` when the application
-   * does not fit the data.
+   * @throws RequestError `unauthenticated` for wrong credentials; `forbidden` at the gate of a log;
+   * `no-primary` when the application does not fit the data.
    */
   circumstances(route: GuardedRoute, state: Reader, request: RoutedRequest, nowMs: number): Circumstances {
     const now = this.#parts.machine.timeOfDay(nowMs);
-    const fit = route.right.sender === "user" ? this.fitness.in(state) : "fits";
-    if (fit !== "fits") throw unfit(fit, this.#parts.config);
-    const isOpen = route.description?.isOpen ?? true;
-    const caller = route.right.sender === "user" ? this.identify(state, request, isOpen, nowMs) : undefined;
+    const isForUsers = route.right.sender === "user";
+    const hasGate = isForUsers && this.isLog;
+    const caller = isForUsers ? this.#admit(route, state, request, hasGate, nowMs) : undefined;
     const { config, machine } = this.#parts;
     const ledgerMs = machine.agreedTime(nowMs);
     const [random, newestFormats, isExecuted] = [this.#random, this.#newestFormats, this.#isExecuted];
-    return { caller, now, random, suite: config.suite, ledgerMs, newestFormats, isExecuted };
+    return { caller, now, random, suite: config.suite, ledgerMs, newestFormats, hasGate, isExecuted };
+  }
+
+  #admit(route: GuardedRoute, state: Reader, request: RoutedRequest, hasGate: boolean, nowMs: number) {
+    const fit = this.fitness.in(state);
+    if (fit !== "fits") throw unfit(fit, this.#parts.config);
+    this.fitness.requireCaughtUp(this.#parts.log.store.read("latest"), state);
+    const caller = this.identify(state, request, route.description?.isOpen ?? true, nowMs);
+    if (hasGate) passGate(route, request, caller);
+    // The entry would have another caller than the client believes.
+    else if (!this.#readsNames && request.headers[AS_HEADER] !== undefined) throw malformed(TAKES_NO_NAME);
+    return caller;
   }
 
   /**

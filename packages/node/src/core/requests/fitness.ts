@@ -2,19 +2,26 @@
 import type { Reader } from "@sealane/kv";
 import type { App } from "../../app/app.js";
 import { claimOf } from "../../app/app-claim.js";
+import { readsEverything } from "../../app/log/gate.js";
 import { ApplicationFit, type Fit } from "../../app/migrations.js";
-import { type AppClaim, DEFAULT_APP, mayRun, type Owner, ownerOf } from "../../app/ownership.js";
+import { type AppClaim, DEFAULT_APP, LOG_APP, mayRun, type Owner, ownerOf, recordedApp } from "../../app/ownership.js";
+import { RequestError } from "../../base/errors.js";
 import type { CoreConfig } from "../config.js";
+import { nodeInfos } from "../state/tables.js";
+
+const REPLAYS = "This node is still catching up with its service. Send this request to another node.";
 
 export class Fitness {
   readonly claim: AppClaim;
   readonly #config: CoreConfig;
   readonly #migrations: ApplicationFit;
+  #hasCaughtUp: boolean;
 
   constructor(config: CoreConfig) {
     this.claim = config.appClaim ?? claimOf(config.app);
     this.#config = config;
     this.#migrations = new ApplicationFit(config.app);
+    this.#hasCaughtUp = config.isEmbedded === true;
   }
 
   /** `other` means that the ledger belongs to another application. */
@@ -31,9 +38,38 @@ export class Fitness {
     return ownerOf(state, this.#config.isEmbedded !== true);
   }
 
-  /** The default application opens no ledger of another one, which may have a rule of its own. */
-  inspectRule(state: Reader): App["inspect"] {
+  /**
+   * Whether requests must pass the gate of a log. The ledger decides, so no flag can open a log.
+   * A folder has no gate, because its programs can read its keys.
+   */
+  isLog(latest: Reader): boolean {
+    if (this.#config.isEmbedded === true) return false;
+    const { name } = this.claim;
+    return name === LOG_APP || (name === DEFAULT_APP && recordedApp(latest) === LOG_APP);
+  }
+
+  /** A joiner replays the history first. Only its own record shows that it has caught up. */
+  hasCaughtUp(latest: Reader): boolean {
+    this.#hasCaughtUp ||= latest.map(nodeInfos).has(this.#config.id);
+    return this.#hasCaughtUp;
+  }
+
+  /**
+   * The old entries of a log do not say yet that it has a gate. They may also have keys that were
+   * revoked since.
+   * @param state - What the request would read.
+   * @throws RequestError `no-primary` on a joiner that still replays.
+   */
+  requireCaughtUp(latest: Reader, state = latest): void {
+    const isOld = !this.hasCaughtUp(latest) || (this.isLog(latest) && !state.map(nodeInfos).has(this.#config.id));
+    if (isOld) throw new RequestError("no-primary", REPLAYS);
+  }
+
+  /** A built-in application opens no ledger of another one, which may have a rule of its own. */
+  inspectRule(latest: Reader): App["inspect"] {
     const { app, isEmbedded } = this.#config;
-    return this.claim.name === DEFAULT_APP && !isEmbedded && this.isOther(state) ? () => false : app.inspect;
+    const isBuiltIn = this.claim.name === DEFAULT_APP || this.claim.name === LOG_APP;
+    if (isBuiltIn && !isEmbedded && this.isOther(latest)) return () => false;
+    return this.isLog(latest) ? readsEverything : app.inspect;
   }
 }

@@ -1,17 +1,25 @@
 /** Decides who may look into a service whose application does not allow it to everyone. */
 import type { RoutedRequest } from "../../app/accept.js";
-import { MEMBER_PASS } from "../../app/callers.js";
+import { authenticated, MEMBER_PASS } from "../../app/callers.js";
+import { FOR_EVERY_KEY } from "../../app/log/gate.js";
+import { isSerializable } from "../../base/query.js";
+import type { Route } from "../feature.js";
 import { memberCertificates, nodeInfos } from "../state/tables.js";
 import { passCheck } from "./member-passes.js";
 import type { NodeParts } from "./node-parts.js";
 
-/** @returns a check that throws RequestError `unauthenticated`, `forbidden` or `overloaded`. */
-export function inspectorCheck(parts: NodeParts): (request: RoutedRequest, path: string, nowMs: number) => void {
+/** @throws RequestError `unauthenticated`, `forbidden`, `overloaded`, `no-primary`. */
+type Check = (route: Route, request: RoutedRequest, path: string, nowMs: number) => void;
+
+export function inspectorCheck(parts: NodeParts): Check {
   const { log, callers, execution } = parts;
   const requirePass = passCheck(parts);
 
-  return (request, path, nowMs) => {
+  return ({ type }, request, path, nowMs) => {
     const state = log.store.read("latest");
+    // The other routes are about this node, or the primary answers them.
+    if (type === "later" || (type === "read" && isSerializable(request.query)))
+      execution.fitness.requireCaughtUp(state);
     const inspect = execution.fitness.inspectRule(state);
     if (typeof inspect !== "function") return;
     const id = callers.idOf(request.callerCertificate);
@@ -22,7 +30,8 @@ export function inspectorCheck(parts: NodeParts): (request: RoutedRequest, path:
       if (state.map(memberCertificates).has(id)) return;
     }
     const pass = request.headers[MEMBER_PASS];
-    if (pass === undefined) execution.requireCaller(inspect, request, nowMs);
+    const rule = FOR_EVERY_KEY.has(path) && execution.isLog ? authenticated : inspect;
+    if (pass === undefined) execution.requireCaller(rule, request, nowMs);
     else requirePass(pass, nowMs);
   };
 }

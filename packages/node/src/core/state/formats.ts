@@ -30,7 +30,8 @@ export interface Release {
  * 4. The same, and records may be appended. No primary changes or removes such a record.
  *    Statements may name the codecs of a map's keys. Nodes refuse version 2 of the channel.
  * 5. The same, and entries and snapshots have version 2 of the sealing. A node tells the primary
- *    of its gap. After a restore, the keys of events end with its mark.
+ *    of its gap. After a restore, the keys of events end with its mark. The ledger can
+ *    switch on the gate of a log.
  */
 export const FORMATS_NEWEST = 5;
 /** The first formats in which the ledger records migrations. */
@@ -47,6 +48,8 @@ export const FORMATS_WITH_HYBRID_CHANNELS = 4;
 export const FORMATS_WITH_SEALING_2 = 5;
 /** The first formats in which every primary can read that a backup has a gap. */
 export const FORMATS_WITH_GAPS = 5;
+/** The first formats in which every node demands API keys for a ledger of `sealane/log`. */
+export const FORMATS_WITH_LOG_GATE = 5;
 /** The first formats whose directories have a record with a checksum, and copies of their files. */
 export const FORMATS_WITH_RECORD = 5;
 

@@ -3,12 +3,18 @@ import type { Reader } from "@sealane/kv";
 import { safeText } from "@sealane/wire";
 import type { App } from "../../app/app.js";
 import { migrationProgress } from "../../app/migrations.js";
-import { type AppClaim, mayRun, otherAppText } from "../../app/ownership.js";
+import { type AppClaim, DEFAULT_APP, LOG_APP, mayRun, otherAppText } from "../../app/ownership.js";
 import { nameOf } from "../../base/routing.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 
 const NAMED_MAX = 3;
+
+/** A log that `open` has used since it was served needs no `--app` to be served again. */
+export async function claimIn(dataDir: DataDir, given: AppClaim): Promise<AppClaim> {
+  const isLog = given.name === DEFAULT_APP && (await dataDir.readEmbedded()) === LOG_APP;
+  return isLog ? { name: LOG_APP, names: [LOG_APP] } : given;
+}
 
 /**
  * @returns whether the directory was embedded so far.
@@ -23,10 +29,12 @@ export async function requireMayGrow(
   if (before === undefined) return false;
   requireSameApp(dataDir, before, appClaim);
   const open = openPartsOf(app);
-  if (isConfirmed || open.length === 0) return true;
+  if (isConfirmed || open.length === 0 || appClaim.name === LOG_APP) return true;
   const more = open.length > NAMED_MAX ? ` and ${open.length - NAMED_MAX} more` : "";
   const what = `So far only its owner could use the ledger in ${dataDir.path}. With ports, everybody who reaches them`;
-  const how = "Give it an application with users, or confirm this with --public (in a program: public: true).";
+  const closed =
+    appClaim.name === DEFAULT_APP ? `Demand API keys with --app ${LOG_APP}` : "Give it an application with users";
+  const how = `${closed}, or confirm this with --public (in a program: public: true).`;
   throw new NodeError("not-public", `${what} can use ${open.slice(0, NAMED_MAX).join(", ")}${more}. ${how}`);
 }
 

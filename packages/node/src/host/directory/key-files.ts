@@ -42,6 +42,15 @@ export class KeyFiles {
     await this.writePrivate({ ...(await this.readPrivate()), ledgerSecrets: encodeSecrets(secrets) });
   }
 
+  /** Reads a file with a secret of the owner, if there is one. */
+  readText(name: string): Promise<string | undefined> {
+    return this.#files.readText(name);
+  }
+
+  writeText(name: string, text: string): Promise<void> {
+    return this.#files.writeText(name, text, PRIVATE_MODE);
+  }
+
   /** @returns the private key of a pair that `writeMemberKey` wrote, if there is one. */
   readMemberKey(name: string): Promise<string | undefined> {
     return this.#files.readText(`${name}.private.pem`);

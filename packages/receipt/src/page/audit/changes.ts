@@ -5,6 +5,7 @@ import type { AuditRow, UserRecord } from "@sealane/verify";
 import { looksLikeEvent } from "@sealane/verify/internal";
 import { COLUMNS_MAX, cellText, columnsOf, decoded, iso } from "@sealane/verify/parts";
 import { type CodecForm, formatTxId, hex, migrationOf, PROGRAM_SUFFIX } from "@sealane/wire";
+import { callerParts } from "@sealane/wire/internal";
 import { type Content, fieldsOf, hasMembers, memberCell, pastOf, wholeCell } from "./fields.js";
 import { type Cell, type Line, NO_CALLER, type Row, type Table, UNVERIFIED } from "./rows.js";
 import { Zone } from "./time.js";
@@ -119,7 +120,13 @@ function lineOf(bytes: Uint8Array, form: CodecForm | undefined): Line {
 }
 
 function callerCell(caller: string | undefined): Cell {
-  if (caller?.endsWith(PROGRAM_SUFFIX)) return { mark: UNVERIFIED, text: caller.slice(0, -PROGRAM_SUFFIX.length) };
+  const { caller: text, isProgramsWord, via } = callerParts(caller ?? "");
+  if (via !== undefined)
+    return [
+      { mark: UNVERIFIED, text },
+      { mark: "via", text: via },
+    ];
+  if (isProgramsWord) return { mark: UNVERIFIED, text };
   const migration = migrationOf(caller);
   return migration === undefined ? (caller ?? NO_CALLER) : { mark: "migration", text: migration };
 }

@@ -1,5 +1,6 @@
 /** Serves the application's reads and writes, and does for it what no client asks for. */
 import { openApiOf } from "../../../app/openapi.js";
+import { LOG_APP } from "../../../app/ownership.js";
 import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { gatheredWrites } from "./gathered.js";
@@ -9,7 +10,7 @@ import { schedule } from "./schedule.js";
 
 export function application(parts: NodeParts, issuers: Issuers): Feature {
   const { app } = parts.config;
-  let description: object | undefined;
+  let description: { readonly info?: object } | undefined;
   return {
     endpoints: app.routes.filter((route) => route.type !== "history"),
     duties: [issuers, schedule(parts)],
@@ -19,7 +20,9 @@ export function application(parts: NodeParts, issuers: Issuers): Feature {
         type: "local",
         run() {
           description ??= parts.execution.orExplain("GET /openapi.json", () => openApiOf(app));
-          return description;
+          return parts.execution.isLog
+            ? { ...description, info: { ...description.info, title: LOG_APP } }
+            : description;
         },
       },
       "PUT /node/issuer": { type: "local", run: ({ body }, nowMs) => issuers.handleQuestion(body, nowMs) },

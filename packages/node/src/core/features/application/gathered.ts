@@ -7,6 +7,7 @@ import { equalBytes, errorCode, formatTxId, fromUtf8 } from "@sealane/wire";
 import { decodeGathered, type GatheredAnswer, type GatheredCall, type GatheredOutcome } from "@sealane/wire/api";
 import { type Circumstances, FENCE_BODY, FENCE_IS_ALLOWED, type RoutedRequest } from "../../../app/accept.js";
 import { requirePrevious } from "../../../app/follows.js";
+import { passGate } from "../../../app/log/gate.js";
 import { withDetails, writeAnswer } from "../../../app/reply.js";
 import { conflict, malformed, RequestError, toRequestError } from "../../../base/errors.js";
 import { answerText, refusal } from "../../../base/request.js";
@@ -56,6 +57,7 @@ export function gatheredWrites({ config, execution, router }: NodeParts) {
       body: equalBytes(call.body, FENCE_BODY) ? FENCE_BODY : call.body,
       callerCertificate,
     };
+    if (circumstances.hasGate === true) passGate(route, request, circumstances.caller);
     return execution.orExplain(route, () =>
       tx.inPart(() => {
         let returned: unknown;

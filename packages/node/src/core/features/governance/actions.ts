@@ -1,7 +1,10 @@
 /** The ballot actions of governance: those on members, on the service's keys, and on users. */
 
 import type { CryptoSuite } from "@sealane/crypto";
+import { unknownRoleText } from "../../../app/log/roles.js";
+import { LOG_APP, recordedApp } from "../../../app/ownership.js";
 import { assertMayPut, assertMayVoteOn, putUser, removeUser, userWith } from "../../../app/users.js";
+import { malformed } from "../../../base/errors.js";
 import type { Action, Actions } from "../../feature.js";
 import { formerServices } from "../../state/tables.js";
 import type { MemberAction } from "./members.js";
@@ -39,6 +42,8 @@ export function governanceActions(suite: CryptoSuite, keysNow: () => ServiceStat
       },
       prepare(tx, { userId, user }) {
         assertMayPut(tx, userId, user);
+        const unknown = recordedApp(tx) === LOG_APP ? unknownRoleText(user.roles) : undefined;
+        if (unknown !== undefined) throw malformed(unknown);
         return () => putUser(tx, userId, user);
       },
     },

@@ -39,6 +39,8 @@ export function mapRights({ config, execution, log }: NodeParts, request: Routed
   function refusalOfBrowsing(map: string): RequestError | undefined {
     const { browse, browsedMaps, migrations } = config.app;
     if (config.development === true) return undefined;
+    // An inspector of a log may read all its callers, so it may also see who has changed the users.
+    if (isPublicMap(map) && execution.isLog) return undefined;
     // A node that was started without its `--app` must not show the records of that application.
     if (browsedMaps?.has(map) === true && migrationProgress(state).done.length <= migrations.length) return undefined;
     if (browse === undefined) return new RequestError("forbidden", NOBODY);

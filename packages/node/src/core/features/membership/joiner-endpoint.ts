@@ -30,7 +30,7 @@ import type { WaitingJoiners } from "./waiting-joiners.js";
 const READS_MAX = 16;
 
 export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handler {
-  const { config, outputs, machine, log, entryReads, callers, features } = parts;
+  const { config, outputs, machine, log, entryReads, callers, execution, features } = parts;
   let reading = 0;
 
   /**
@@ -144,7 +144,7 @@ export function joinerEndpoint(parts: NodeParts, waiting: WaitingJoiners): Handl
       return jsonAnswer(308, {}, `https://${primary.apiAddress}${target.slice("POST ".length)}`);
     }
     // Where snapshots are only for nodes on record, a joiner gets one when a member has signed.
-    const getsSnapshots = typeof config.app.inspect !== "function" || latest.map(nodeInfos).has(id);
+    const getsSnapshots = typeof execution.fitness.inspectRule(latest) !== "function" || latest.map(nodeInfos).has(id);
     if (!canServe && getsSnapshots) throw tooOld(request);
     assertMayAsk(latest, id, request, admit, log.state.nodes);
     const { apiAddress } = request;

@@ -9,6 +9,7 @@ import { migrationProgress } from "../../../app/migrations.js";
 import {
   DEFAULT_APP,
   isSurelyDefault,
+  LOG_APP,
   mayRun,
   nameAfter,
   otherAppText,
@@ -19,7 +20,7 @@ import { conflict, FaultError } from "../../../base/errors.js";
 import { formatsIn } from "../../../base/tables.js";
 import type { Duty, JoinerCheck } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { FORMATS_WITH_SEALING_2 } from "../../state/formats.js";
+import { FORMATS_WITH_LOG_GATE, FORMATS_WITH_SEALING_2 } from "../../state/formats.js";
 import { nodeInfos } from "../../state/tables.js";
 import type { Migrator } from "./migrator.js";
 
@@ -35,6 +36,7 @@ export function ownership({ config, log, outputs, execution: { fitness } }: Node
   const isDue = (latest: Reader): boolean => {
     const before = recordedApp(latest);
     if (nameAfter(claim, before) === before || claim.isVisitor === true) return false;
+    if (claim.name === LOG_APP && formatsIn(latest) < FORMATS_WITH_LOG_GATE) return false;
     return (!isDefault || isDefaultForGood(latest)) && migrator.canRun(latest);
   };
 

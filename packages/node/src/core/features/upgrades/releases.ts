@@ -24,7 +24,7 @@ import type { Duty } from "../../feature.js";
 import type { BindOutput } from "../../log/log-output.js";
 import type { ReplicatedLog } from "../../log/replicated-log.js";
 import type { NodeParts } from "../../requests/node-parts.js";
-import { FORMATS_WITH_STAMPS, type Release, THIS_RELEASE } from "../../state/formats.js";
+import { FORMATS_WITH_LOG_GATE, FORMATS_WITH_STAMPS, type Release, THIS_RELEASE } from "../../state/formats.js";
 import { isTakingPart, type RecordedNode } from "../../state/tables.js";
 import type { Migrator } from "./migrator.js";
 
@@ -169,7 +169,7 @@ export class Releases implements Duty {
           : {
               formats: newest,
               waitsFor: awaited.filter((id) => (this.#releaseOf(id, nowMs)?.formats ?? 1) < newest),
-              inMs: Math.max(0, Math.ceil(sinceMs + this.#upgradeAfterMs - nowMs)),
+              inMs: Math.max(0, Math.ceil(sinceMs + this.#delayMs(latest) - nowMs)),
             },
       application: this.#migrator.state(this.#log.store),
     };
@@ -181,6 +181,11 @@ export class Releases implements Duty {
    */
   #keeps(formats: number): boolean {
     return this.#config.isEmbedded === true && formats >= FORMATS_WITH_STAMPS && this.#boundTo <= formats;
+  }
+
+  /** A log must not go back to a release that would let everybody in. */
+  #delayMs(latest: Reader): number {
+    return formatsIn(latest) < FORMATS_WITH_LOG_GATE && this.#migrator.fitness.isLog(latest) ? 0 : this.#upgradeAfterMs;
   }
 
   get #ownReport(): NodeRelease {
@@ -233,7 +238,7 @@ export class Releases implements Duty {
       return;
     }
     if (this.#next?.formats !== formats) this.#next = { formats, sinceMs: nowMs, isDue: false };
-    const dueMs = this.#next.sinceMs + this.#upgradeAfterMs;
+    const dueMs = this.#next.sinceMs + this.#delayMs(latest);
     if (nowMs < dueMs) {
       this.#lookMs = Math.min(this.#lookMs, dueMs);
       return;

@@ -1,0 +1,92 @@
+/**
+ * The gate of the built-in application `sealane/log`. That application has the endpoints of the
+ * default one, and this gate stands before them. The ledger switches it on (`Fitness.isLog`), so it
+ * does not depend on the flags of a node.
+ */
+import type { Reader } from "@sealane/kv";
+import { eventKeyIn, vouchedName } from "@sealane/wire/internal";
+import { RequestError } from "../../base/errors.js";
+import { nameOf, type RoutePattern } from "../../base/routing.js";
+import { FENCE_BODY, type RoutedRequest } from "../accept.js";
+import { type Authenticator, type Caller, identify, type Rule } from "../callers.js";
+import { naming } from "../naming.js";
+import { apiKey } from "../users.js";
+import { type KeyRights, rightsOf, unknownRoleText } from "./roles.js";
+
+const keys = apiKey();
+
+/** The user of a key may name the caller. The rights are always those of the key. */
+export const keyHolders: Authenticator = {
+  headers: [...(keys.headers ?? []), ...(naming.headers ?? [])],
+  identify(credentials, context) {
+    const user = keys.identify(credentials, context);
+    if (user === undefined) return undefined;
+    const unknown = unknownRoleText(user.roles);
+    if (unknown !== undefined) throw new RequestError("forbidden", unknown);
+    const named = identify([naming], credentials, context);
+    return named === undefined ? user : { id: vouchedName(named.id, user.id), roles: user.roles, isProgramsWord: true };
+  },
+};
+
+/** An inspector sees all records, callers and users. */
+export const readsEverything: Rule = (_state: Reader, { caller }) => {
+  const { mayRead, logs } = rightsOf(caller.roles);
+  if (mayRead && logs === undefined) return true;
+  throw refusal(caller);
+};
+
+/**
+ * Each client follows the nodes, and each report needs the ledger's time and its time stamps. These
+ * routes show nothing of an event, a caller or a user.
+ */
+export const FOR_EVERY_KEY: ReadonlySet<string> = new Set([
+  ...["/node/network", "/node/time", "/node/backup"],
+  ...["/node/checkpoints", "/node/checkpoints/file", "/node/checkpoints/round"],
+]);
+
+type Check = (rights: KeyRights, request: RoutedRequest) => boolean;
+
+/** What a limited key may do. It gets nothing of a route that has no row. */
+const LIMITED: Readonly<Record<string, Check>> = {
+  // Each call in it passes the gate too.
+  "POST /tx": ({ mayAppend }) => mayAppend,
+  // A fence names no log, and writes no event.
+  "POST /events": (rights, { query, body }) =>
+    rights.mayAppend && (body === FENCE_BODY || hasLog(rights, query.prefix)),
+  "GET /events/own/:txId": (rights, { query }) => rights.mayAppend && hasLog(rights, query.prefix),
+  // With `after`, a key could learn whether and when another log got an event.
+  "GET /events": (rights, { query: { prefix, after } }) =>
+    rights.mayRead && hasLog(rights, prefix) && (after === undefined || hasEvent(rights, after)),
+  "GET /changes": (rights, { query }) => rights.mayRead && hasLog(rights, query.prefix),
+  "GET /records": ({ mayRead, logs }) => mayRead && logs === undefined,
+  "GET /records/:key": (rights, { params }) => rights.mayRead && hasEvent(rights, params.key),
+  "GET /records/:key/history": (rights, { params }) => rights.mayRead && hasEvent(rights, params.key),
+};
+
+/**
+ * The decision depends only on the request and the roles. So a refusal tells nothing about the data.
+ * @throws RequestError `unauthenticated`, `forbidden`.
+ */
+export function passGate(route: RoutePattern, request: RoutedRequest, caller: Caller | undefined): void {
+  if (caller === undefined)
+    throw new RequestError("unauthenticated", 'This log needs an API key. Send it in the header "x-api-key".');
+  const rights = rightsOf(caller.roles);
+  if (!rights.isUnlimited && LIMITED[nameOf(route)]?.(rights, request) !== true) throw refusal(caller);
+}
+
+function hasLog({ logs }: KeyRights, prefix = ""): boolean {
+  return logs === undefined || logs.includes(prefix);
+}
+
+/** The list of the log `acme/` also has the events of `acme/eu/`, and no role can name that one. */
+function hasEvent({ logs }: KeyRights, key = ""): boolean {
+  return logs === undefined || (eventKeyIn(key) !== undefined && logs.some((prefix) => key.startsWith(prefix)));
+}
+
+function refusal({ roles }: Caller): RequestError {
+  const limits = roles.map((role) => JSON.stringify(role)).join(", ");
+  return new RequestError(
+    "forbidden",
+    `This API key may not do this. Its roles limit it to ${limits}. Use another key.`,
+  );
+}
