@@ -59,7 +59,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "d70353bf1554dd992f00037bef126f0ab4926bcc290cc51f73e4f184148f9a85",  # this release
+    "2735d7b640d5ca40d23859ef533ffad13a7521b7b6e4082fa16229d976901b59",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")

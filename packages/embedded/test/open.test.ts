@@ -179,8 +179,10 @@ test("a folder grows to three nodes at a new host, and its first proof stays val
   await founder.stop();
   await expect(openFolder(dataDir)).rejects.toMatchObject({ code: "not-embedded" });
 
-  const client = connect({ urls, serviceCertificate, headers: () => ({ "sealane-as": "eve" }) });
+  const client = connect({ urls, serviceCertificate });
   onTestFinished(() => client.close());
+  const named = { params: { key: "invoice-2" }, body: { value: 2 }, headers: { "sealane-as": "eve" } };
+  await expect(client.call("PUT /records/:key", named)).rejects.toMatchObject({ code: "malformed" });
   await client.put("invoice-2", 1);
   expect((await client.proof("invoice-2")).facts.change.caller).toBeUndefined();
   expect((await client.proof("invoice-1")).facts.change).toEqual(first.facts.change);

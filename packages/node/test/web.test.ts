@@ -55,7 +55,7 @@ describe("the port for web pages", () => {
     expect([status, reader]).toEqual([200, OWN]);
     expect(headers["access-control-allow-methods"]).toContain("PUT");
     expect(headers["access-control-allow-headers"]).toContain(
-      "idempotency-key, write-id, call-id, write-after, write-since, read-after, traceparent, tracestate, if-match, if-none-match, if-unmodified-since, member-pass, x-user",
+      "idempotency-key, write-id, call-id, write-after, write-since, read-after, traceparent, tracestate, if-match, if-none-match, if-unmodified-since, member-pass, sealane-as, x-user",
     );
     const cross = { origin: OWN, "sec-fetch-site": "cross-site" };
     expect(await ask("PUT", "/notes/a", { ...cross, ...JSON_TYPE })).toMatchObject({ status: 200, reader: OWN });
