@@ -226,6 +226,7 @@ export async function runNode(
     running = node;
     keeper = plan && new (await import("@sealane/embedded/internal")).Keeper(plan, node);
     monitor.watch(node);
+    await keeper?.settings();
     node.retired.then(
       () => logger.warn({ event: "removed" }, `the service has removed node ${node.nodeId}. You can stop it now.`),
       () => undefined, // it stopped before it was removed

@@ -83,6 +83,7 @@ export class Keeper {
 
   /** Call this before the node hands its role over. It runs a last round, and never rejects. */
   async finish(): Promise<void> {
+    if (this.#backups === undefined && this.#node.state().role === "primary") await this.#settle();
     this.#isEnding = true;
     const [checkpoints, backups] = [this.#checkpoints?.work, this.#backups?.work];
     const late = () => new Error(`the last checkpoint was not finished in ${STOP_MS_MAX} ms`);
