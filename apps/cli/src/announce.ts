@@ -4,10 +4,11 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RunningNode } from "@sealane/node";
-import { AWAITS_REPAIR, awaitsRepair, repairAdvice } from "@sealane/wire/internal";
+import { AWAITS_REPAIR, awaitsRepair, isSetting, repairAdvice } from "@sealane/wire/internal";
 import { moduleOf } from "./app.js";
 import type { NodeFlags } from "./commands/node-checks.js";
 import type { Io } from "./io.js";
+import { memberFlags } from "./served-log/member-flags.js";
 import { shell } from "./shell.js";
 
 /** Prints the node's addresses and files, for a person or as one JSON line. */
@@ -16,11 +17,19 @@ export async function announce(
   flags: NodeFlags,
   node: RunningNode,
   monitorUrl: string | undefined,
-  { resumed, isFirst, isRecovery }: Readonly<Record<"resumed" | "isFirst" | "isRecovery", boolean>>,
+  {
+    resumed,
+    isFirst,
+    isRecovery,
+    hadSetting,
+  }: Readonly<Record<"resumed" | "isFirst" | "isRecovery" | "hadSetting", boolean>>,
 ): Promise<void> {
   const dataDir = resolve(flags.dataDir);
   const serviceCertificate = join(dataDir, NODE_FILES.service);
-  const memberKey = [join(dataDir, NODE_FILES.memberKey)].find(existsSync);
+  const { servesLog } = await import("@sealane/node/internal");
+  const { growthLines, keyLines, logFacts } = await import("./served-log/next-steps.js");
+  const log = servesLog(node) ? logFacts(node, dataDir) : undefined;
+  const memberKey = [NODE_FILES.memberKey, NODE_FILES.recoveryKey].map((name) => join(dataDir, name)).find(existsSync);
   const { phase } = node.state();
   const facts = {
     nodeId: node.nodeId,
@@ -34,6 +43,7 @@ export async function announce(
     serviceCertificate,
     memberKey: memberKey ?? null,
     pid: process.pid,
+    ...log,
   };
   if (flags.json === true) {
     await io.printLine(JSON.stringify(facts));
@@ -50,7 +60,12 @@ export async function announce(
     ...(memberKey === undefined ? [] : [["member key", memberKey] satisfies [string, string]]),
   ];
   for (const [label, text] of rows) await io.printLine(`${`${label}:`.padEnd(21)}${text}`);
-  if (isFirst) {
+  if (log !== undefined && phase !== "pending") {
+    // The other nodes never had the first key, so only a node that is alone says how to get one.
+    const isAlone = node.state().nodes.length === 1;
+    const ofKey = isAlone || log.settingFile !== null ? await keyLines(log, io.stdoutIsTerminal && !hadSetting) : [];
+    for (const line of ["", ...ofKey, ...growthLines(node, flags.dataDir)]) await io.printLine(line);
+  } else if (isFirst) {
     await io.printLine("");
     await io.printLine("The node runs until you press Ctrl-C. Try it in another terminal:");
     for (const line of firstCommands(flags, node.apiUrl, serviceCertificate)) await io.printLine(`  ${line}`);
@@ -63,6 +78,7 @@ export async function announce(
       () => false, // it stopped before that
     );
     if (isReady) await io.printLine("The node takes part in the service now.");
+    for (const line of isReady && servesLog(node) ? growthLines(node, flags.dataDir) : []) await io.printLine(line);
   }
 }
 
@@ -107,6 +123,7 @@ export function trustCommand(
   serviceCertificate: string = NODE_FILES.service,
   url?: string,
 ): string {
+  if (url !== undefined && isSetting(url)) return `sealane trust ${nodeId} ${memberFlags(url)}`;
   const service = `--service-cert ${shell.word(serviceCertificate)} --url ${url === undefined ? "https://…" : shell.word(url)}`;
   return `sealane trust ${nodeId} --member-key MEMBER_KEY.pem ${service}`;
 }

@@ -51,6 +51,7 @@ import { addDeprecated } from "./deprecated/commands.js";
 import type { Io } from "./io.js";
 import { checkPaths, withoutKeys } from "./paths.js";
 import { sentenceOf } from "./sentence.js";
+import { applySetting } from "./served-log/url-option.js";
 import { applySettings } from "./settings.js";
 
 /** All commands, as the help lists them. The first group has the dozen of a first week. */
@@ -130,6 +131,7 @@ export function createProgram(argv: readonly string[], io: Io): Command {
   }
   program.hook("preAction", (_program, command) => checkPaths(command));
   program.hook("preAction", (_program, command) => resolveFolder(command, io));
+  program.hook("preAction", (_program, command) => applySetting(command));
   program.hook("preAction", (_program, command) => loadDemand(command, io));
   addDeprecated(program, argv, io);
   // Otherwise the program would take each word that begins with `-V`, wherever it stands.

@@ -1,22 +1,31 @@
 /** Connects a command to a service, with the proof of who asks that its flags name. */
 import { ClientError, type ConnectOptions, connect, type RecordsClient } from "@sealane/client";
 import { shownPath } from "@sealane/crypto/files";
+import { isSetting, parseSetting } from "@sealane/wire/internal";
 import { CliError, usageError } from "./cli-error.js";
 import type { FolderFlags } from "./commands/folder-options.js";
 import { durationText } from "./durations.js";
-import { type CertificateFile, nativeSuite, readCertificate, readClientCertificate, readText } from "./inputs.js";
+import {
+  type CertificateFile,
+  type Input,
+  nameOf,
+  nativeSuite,
+  readCertificate,
+  readClientCertificate,
+  readText,
+} from "./inputs.js";
 import { sentenceOf } from "./sentence.js";
 import { DIAGNOSIS_MS, diagnosisOf, explainingWaits } from "./waiting.js";
 
 export interface ServiceOptions extends FolderFlags {
   readonly url?: readonly string[];
-  readonly serviceCert: string;
+  readonly serviceCert: Input;
   readonly timeout: number;
   /** What `--attested` asks of each node. */
   readonly demand?: ConnectOptions["attested"];
   readonly clientCert?: string;
   readonly clientKey?: string;
-  readonly userApiKey?: string;
+  readonly userApiKey?: Input;
   readonly userToken?: string;
   readonly memberKey?: string;
   readonly member?: string;
@@ -68,7 +77,7 @@ export async function withConnection<T>(
   };
   const run = async (client: RecordsClient): Promise<T> => {
     // A token may ask for a PIN for each signature, so the key signs a pass only if it must.
-    if (canSign(options) && (await isShutOut(client))) {
+    if (canSign(options) && (await isShutOut(client, options))) {
       const { signedPass } = await import("./governance/pass.js");
       headers["member-pass"] = await signedPass(options, file.certificate, Date.now() + PASS_MS);
     }
@@ -109,9 +118,10 @@ export function explainNoProof(cause: unknown, options: ServiceOptions): unknown
   return !hasProof && isRefusal(cause, "unauthenticated") ? new CliError(NO_PROOF, { cause }) : cause;
 }
 
-async function isShutOut(client: RecordsClient): Promise<boolean> {
+async function isShutOut(client: RecordsClient, { userApiKey }: ServiceOptions): Promise<boolean> {
   try {
-    await client.network();
+    // A log shows its network to every key, also to one that may not look into it.
+    await (userApiKey === undefined ? client.network() : client.state());
     return false;
   } catch (error) {
     if (isRefusal(error, "unauthenticated") || isRefusal(error, "forbidden")) return true;
@@ -129,7 +139,7 @@ export async function headersOf({
   memberPass,
 }: ServiceOptions): Promise<Record<string, string>> {
   return {
-    ...(userApiKey !== undefined && { "x-api-key": await readLine(userApiKey, "an API key") }),
+    ...(userApiKey !== undefined && { "x-api-key": keyIn(await readLine(userApiKey, "an API key")) }),
     ...(userToken !== undefined && {
       authorization: `Bearer ${(await readLine(userToken, "a token")).replace(/^Bearer +/i, "")}`,
     }),
@@ -137,10 +147,18 @@ export async function headersOf({
   };
 }
 
-async function readLine(path: string, what: string): Promise<string> {
+/** The file of a log's user has a whole setting. */
+export function keyIn(line: string): string {
+  if (!isSetting(line)) return line;
+  const { key } = parseSetting(line);
+  if (key === undefined) throw new CliError("the setting in the file of the API key has no key. Use that of a user");
+  return key;
+}
+
+async function readLine(path: Input, what: string): Promise<string> {
   const line = (await readText(path, what)).trim();
   if (/^[ -~]+$/.test(line)) return line;
-  throw new CliError(`${shownPath(path)} is not ${what}: expected one line in ASCII`);
+  throw new CliError(`${shownPath(nameOf(path))} is not ${what}: expected one line in ASCII`);
 }
 
 export async function clientCertificateOf({

@@ -38,6 +38,10 @@ const CLAIMS_BYTES_MAX = 64 * 1024 * 1024;
 /** The path of a file, or something that stands for a file and limits its own size. */
 export type Input = string | { readonly name: string; read(): Promise<Uint8Array> };
 
+export function nameOf(input: Input): string {
+  return typeof input === "string" ? input : input.name;
+}
+
 /**
  * Reads a file and makes something of it.
  * @param what - Such as "the service certificate".
@@ -50,7 +54,7 @@ export async function readInput<T>(
   parse: (bytes: Uint8Array) => T | Promise<T>,
   bytesMax?: number,
 ): Promise<T> {
-  const path = typeof input === "string" ? input : input.name;
+  const path = nameOf(input);
   try {
     return await parse(await (typeof input === "string" ? readInputFile(path, bytesMax) : input.read()));
   } catch (cause) {
@@ -92,7 +96,7 @@ export async function readServicePem(path: Input): Promise<string> {
 }
 
 /** Reads all certificates of services in a file, such as those from before and after a restore. */
-export function readServicePems(path: string): Promise<string[]> {
+export function readServicePems(path: Input): Promise<string[]> {
   return readInput(path, "the service certificate", (bytes) => {
     const each = readCertificates(bytes).filter((der) => isAuthority(der));
     return each.length > 1 ? each.map(readServiceCertificate) : [readServiceCertificate(bytes)];

@@ -3,10 +3,12 @@ import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
 import { looksLikeKey } from "@sealane/crypto/input";
+import { isSetting } from "@sealane/wire/internal";
 import type { Command, Option } from "commander";
 import { usageError } from "./cli-error.js";
 
 const NOT_A_PATH = "holds the content of a key or certificate, not a path. Save it in a file, and give its path";
+const A_SETTING = "holds a setting. Only --url and SEALANE_URL take one";
 /** No message has so many characters of a key by chance. */
 const QUOTE_CHARS_MIN = 12;
 
@@ -34,6 +36,7 @@ export function pathOf(text: string, where: string): string {
   const refuse = (why: string) => usageError(`${where} ${why}`);
   if (text.trim() === "") throw refuse("is empty. Give a path");
   if (looksLikeKey(text)) throw refuse(NOT_A_PATH);
+  if (isSetting(text)) throw refuse(A_SETTING);
   if (!/^~($|[/\\])/.test(text)) {
     if (/^~[\w.-]+\//.test(text) && !existsSync(text)) throw refuse("names the home of a user. Give the whole path");
     return text;
@@ -60,6 +63,13 @@ export function withoutKeys(
   const isCut = argv.some((word) => /(^|=)-----BEGIN$/.test(word));
   const pieces = [...message.matchAll(new RegExp(`(?=([\\w+/-]{${QUOTE_CHARS_MIN}}))`, "g"))].map(([, piece]) => piece);
   const isQuoted = (text: string): boolean => pieces.some((piece = "") => text.includes(piece));
+  const [holder] = given.find(([, text = ""]) => isSetting(text) && isQuoted(secretOf(text))) ?? [];
+  if (holder !== undefined) return `${holder} ${A_SETTING}.`;
   const [name] = given.find(([, text = ""]) => isQuoted(text) && (isCut || looksLikeKey(text))) ?? [];
   return name === undefined && !isCut ? message : `${name ?? "an argument"} ${NOT_A_PATH}.`;
+}
+
+/** A message may name the addresses and the fingerprint, which follow the key. */
+function secretOf(setting: string): string {
+  return setting.slice(0, Math.max(0, setting.lastIndexOf("@")));
 }

@@ -1,8 +1,10 @@
 /** `sealane audit attach`, `run` and `detach`. */
+
 import { type Audit, attachSql, type Restored, type Status } from "@sealane/audit";
 import { startAuditMonitor } from "@sealane/monitor";
 import { visibleText } from "@sealane/verify/parts";
 import { CliError, usageError } from "../cli-error.js";
+import type { Input } from "../inputs.js";
 import { type Io, untilStopped } from "../io.js";
 import { Repeats } from "../repeats.js";
 import type { ListenAddress } from "../values.js";
@@ -11,7 +13,7 @@ import { requireWell, statusLines } from "./read.js";
 import { readAuditSettings } from "./settings.js";
 
 interface AttachFlags extends Omit<AuditFlags, "serviceCert"> {
-  readonly serviceCert?: string;
+  readonly serviceCert?: Input;
   readonly settings?: string;
   readonly printSql?: boolean;
   readonly restored?: boolean;

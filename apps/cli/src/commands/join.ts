@@ -2,11 +2,12 @@
 
 import { join } from "node:path";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
+import { isSetting } from "@sealane/wire/internal";
 import type { Command } from "commander";
 import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
 import { sentenceOf } from "../sentence.js";
-import { nodeUrl } from "../values.js";
+import { urlOrSetting } from "../served-log/url-option.js";
 import { addCommand } from "./command.js";
 import { inputOf } from "./node-checks.js";
 import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
@@ -26,17 +27,32 @@ export function addJoin(program: Command, io: Io): void {
     example:
       "join --url https://127.0.0.1:8001 --service-cert node0/service.pem --data-dir ./node1 \\\n" +
       "      --node 127.0.0.1:7002 --api 127.0.0.1:8002",
-  })
-    .requiredOption("--url <url>", "the address of any node of the service", nodeUrl)
-    .requiredOption("--service-cert <file>", "the service certificate in PEM; the node trusts only this service")
+  });
+  command
+    .requiredOption(
+      "--url <url>",
+      "the service's setting (sealane://…), or the address of any of its nodes",
+      urlOrSetting(command, { keepsKey: false }),
+    )
+    .requiredOption(
+      "--service-cert <file>",
+      "the service certificate in PEM, unless --url is a setting; the node trusts only this service",
+    )
     .option("--from-beginning", "copy the whole ledger instead of starting from the newest snapshot");
   addNodeOptions(command).action((options: JoinOptions) => joinNode(io, options));
 }
 
 export async function joinNode(io: Io, options: JoinOptions): Promise<void> {
+  const from = options.fromBeginning === true ? "beginning" : "snapshot";
+  if (isSetting(options.url)) {
+    const { joinTarget } = await import("../served-log/join-target.js");
+    return runNode(io, options, async (isHeld, signal) => {
+      const { url, serviceCertificate } = await joinTarget(io, options, isHeld, signal);
+      return { type: "join", url: await urlFor(io, url, isHeld), serviceCertificate, from };
+    });
+  }
   const { readServicePem } = await import("../inputs.js");
   const pem = await readServicePem(inputOf(options, options.serviceCert));
-  const from = options.fromBeginning === true ? "beginning" : "snapshot";
   await runNode(io, options, async (isHeld) => {
     // An attested node is a new one at each start, so it does join the service that it is told to.
     if (isHeld && options.attestation === undefined) await warnOfOtherService(io, options, pem);

@@ -8,7 +8,7 @@ import type { RestoreService } from "@sealane/node";
 import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
 import { type Command, Option } from "commander";
-import { checkApp } from "../app.js";
+import { checkApp, guardedApp, LOG_APP } from "../app.js";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { CliError, usageError } from "../cli-error.js";
 import type { Input } from "../inputs.js";
@@ -114,7 +114,7 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   }
   if (dryRun === true && hasTarget) await requireUnused(flags.dataDir, isFolder);
   if (dryRun === true || preview === true) return;
-  if (!isFolder) return runNode(io, flags, async () => service);
+  if (!isFolder) return runNode(io, await keepingGate(flags, service), async () => service);
   const { CERTIFICATES_FILE, restoreFolder } = await import("../ledger/restore-folder.js");
   await restoreFolder(flags.dataDir, service, parts, services);
   const hasLater = service.plan.last.seqno < service.plan.backedUp.seqno || (to !== undefined && service.plan.damage);
@@ -126,6 +126,15 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
       : []),
   ];
   for (const line of json === true ? [JSON.stringify({ dataDir: flags.dataDir })] : done) await io.printLine(line);
+}
+
+/** A log that goes back to its time as a folder loses the entry that has switched its gate on. */
+async function keepingGate(flags: RestoreFlags, { backup, plan }: RestoreService): Promise<RestoreFlags> {
+  if (flags.to === undefined || guardedApp(flags.app) !== undefined) return flags;
+  const { isServedLog } = await import("@sealane/node/embedded/internal");
+  // The entries after `--to` may be the damaged ones.
+  const isLog = await isServedLog({ files: backup, last: plan.backedUp.seqno }).catch(() => false);
+  return isLog ? { ...flags, app: LOG_APP } : flags;
 }
 
 /** Finds the secrets that open the backup, and the certificate that says whose it must be. */

@@ -1,6 +1,9 @@
 /** Runs a node for each command that starts one, with the flags that they all have. */
 
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import type { Keeper } from "@sealane/embedded/internal";
+import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { Logger, Monitor } from "@sealane/monitor";
 import type { NodeOptions, RunningNode } from "@sealane/node";
 import { NODE_DEFAULTS } from "@sealane/node/defaults";
@@ -8,11 +11,12 @@ import { errorCode, parseAddress } from "@sealane/wire";
 import { awaitsRepair } from "@sealane/wire/internal";
 import { type Command, Option } from "commander";
 import { announce, shareCommand, trustCommand } from "../announce.js";
-import { AUDIT_APP, appFileOf, importLike, olderProject, RECORDS_APP, readApp } from "../app.js";
+import { AUDIT_APP, appFileOf, importLike, LOG_APP, olderProject, RECORDS_APP, readApp } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import { duration, durationText } from "../durations.js";
 import { type Io, type StopSignal, signalExitCode } from "../io.js";
 import { LOG_LEVELS, makeLogger } from "../log.js";
+import { withNodeAddress } from "../served-log/node-address.js";
 import {
   collect,
   type ListenAddress,
@@ -45,7 +49,11 @@ export function addNodeOptions(command: Command): Command {
       "--data-dir <dir>",
       "where the node keeps everything; if it already holds a node, that node continues",
     )
-    .option("--node <host:port>", "where to listen for other nodes (default: 127.0.0.1:7001)", listenAddress)
+    .option(
+      "--node <host:port>",
+      `where to listen for other nodes (default: 127.0.0.1:7001; with ${LOG_APP} or a setting: as --api, 1,000 ports lower)`,
+      listenAddress,
+    )
     .option("--api <host:port>", "where to listen for clients, over HTTPS (default: 127.0.0.1:8001)", listenAddress)
     .option("--published-node <host:port>", "the address for other nodes, if it differs from --node", publishedAddress)
     .option("--published-api <host:port>", "the address for clients, if it differs from --api", publishedAddress)
@@ -100,7 +108,7 @@ export function addNodeOptions(command: Command): Command {
     .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
       "--app <file>",
-      `a module that exports your application as its default, or ${AUDIT_APP}; use the same one on all nodes (default: ${RECORDS_APP}, which the ledger of another application takes only if you name it)`,
+      `a module that exports your application as its default, ${LOG_APP} for a log with API keys, or ${AUDIT_APP}; use the same one on all nodes (default: ${RECORDS_APP}, which the ledger of another application takes only if you name it)`,
       appFileOf,
     )
     .addOption(
@@ -164,9 +172,10 @@ async function openArchives(places: readonly string[], isAttested: boolean): Pro
  */
 export async function runNode(
   io: Io,
-  flags: NodeFlags,
-  service: (isHeld: boolean) => Promise<NodeOptions["service"]>,
+  typed: NodeFlags,
+  service: (isHeld: boolean, signal: AbortSignal) => Promise<NodeOptions["service"]>,
 ): Promise<void> {
+  const flags = await withNodeAddress(typed);
   await checkNodeFlags(flags);
   const web = webOptions(flags);
   const attestation = await attestationOptions(flags, io.attestation);
@@ -195,6 +204,7 @@ export async function runNode(
     // Node.js can fail to follow the link to a package just after it has removed the socket of a
     // lock, so this is loaded before the directory is opened.
     const { curveOf } = await import("@sealane/console/wording");
+    const { servesLog } = await import("@sealane/node/internal");
     await io.tuneForNode?.();
     const resumed = await holdsNode(flags.dataDir, attestation);
     const logger = await makeLogger(io, flags.logLevel ?? "warn", flags.logJson === true);
@@ -208,9 +218,10 @@ export async function runNode(
       monitor.stop();
       throw cause;
     };
-    const beginning = await service(resumed);
+    const beginning = await service(resumed, stopping.signal).catch(stopMonitor);
     const warnOfKeeper = (text: string): void => logger.warn({ event: "keeper" }, `${text.replace(/\.$/, "")}.`);
     const plan = await keeperPlan(flags, !resumed && beginning.type === "new", warnOfKeeper).catch(stopMonitor);
+    const hadSetting = existsSync(join(flags.dataDir, NODE_FILES.setting));
     const archives = plan?.archive === undefined ? given : [...(given ?? []), plan.archive];
     const node = await startNode({
       ...nodeOptions(flags, resumed),
@@ -234,10 +245,19 @@ export async function runNode(
     for (const unused of resumed ? unusedOptions(flags, beginning, node, curveOf) : []) {
       logger.warn({ event: "unused-option" }, `the node in ${flags.dataDir} continues and does not use ${unused}.`);
     }
+    const isLog = servesLog(node);
+    const ofKeys =
+      isLog &&
+      attestation === undefined &&
+      (await (await import("../served-log/owner-keys.js")).gatherOwnerKeys(flags.dataDir));
+    if (ofKeys) logger.warn({ event: "owner-keys" }, ofKeys);
     const { unendorsedHost } = node;
     if (unendorsedHost !== undefined) {
       const what = `clients will refuse this node at its new host ${unendorsedHost} until a member trusts it again`;
-      logger.warn({ event: "unendorsed", host: unendorsedHost }, `${what}. Run: ${trustCommand(node)}`);
+      const how = isLog
+        ? `If it is the only node, put ${NODE_FILES.recoveryKey} into its directory for one start. Otherwise run`
+        : "Run";
+      logger.warn({ event: "unendorsed", host: unendorsedHost }, `${what}. ${how}: ${trustCommand(node)}`);
     }
     if (flags.attestation === "snp" && web !== undefined) {
       const what = "the host can know the key of --web, and then read what web pages send and get";
@@ -261,7 +281,10 @@ export async function runNode(
     }
     // The node may fail while `announce` still prints.
     const isFirst = !resumed && beginning.type === "new";
-    await Promise.race([announce(io, flags, node, monitor.url, { resumed, isFirst, isRecovery }), node.closed]);
+    await Promise.race([
+      announce(io, flags, node, monitor.url, { resumed, isFirst, isRecovery, hadSetting }),
+      node.closed,
+    ]);
     await node.closed;
     await keeper?.close();
   } catch (error) {

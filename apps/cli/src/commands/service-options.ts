@@ -4,7 +4,8 @@ import { type Command, Option } from "commander";
 import type { Service, ServiceOptions } from "../connection.js";
 import { duration } from "../durations.js";
 import type { Io } from "../io.js";
-import { collect, nodeUrl } from "../values.js";
+import { urlOrSetting } from "../served-log/url-option.js";
+import { collect } from "../values.js";
 import { addFolderOptions } from "./folder-options.js";
 
 export type { ServiceOptions };
@@ -18,12 +19,17 @@ const TIMEOUT_MS_MAX = 3_600_000;
 export function addUserOptions(command: Command): Command {
   command
     .addOption(
-      new Option("--url <url>", `a node's address; repeat it to use several nodes (default: "${URL_DEFAULT}")`)
-        .argParser(collect(nodeUrl))
+      new Option(
+        "--url <url>",
+        `a setting (sealane://…), or a node's address; repeat it to use several nodes (default: "${URL_DEFAULT}")`,
+      )
+        .argParser(collect(urlOrSetting(command, { keepsKey: true })))
         .env("SEALANE_URL"),
     )
     .addOption(
-      serviceCertOption("the service certificate in PEM; the command trusts only its nodes").makeOptionMandatory(),
+      serviceCertOption(
+        "the service certificate in PEM, unless --url is a setting; the command trusts only its nodes",
+      ).makeOptionMandatory(),
     )
     .addOption(attestedOption());
   return addCredentialOptions(addFolderOptions(command)).addOption(

@@ -1,4 +1,5 @@
 /** `sealane user`: the users of an application, and votes that change them. */
+import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { addVote } from "../governance/cast-vote.js";
 import { EXAMPLE_FLAGS } from "../governance/vote-options.js";
@@ -7,7 +8,7 @@ import { paths, userId } from "../values.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
-interface AddOptions {
+interface AddOptions extends ServiceOptions {
   readonly role?: readonly string[];
   readonly certificate?: readonly string[];
   readonly apiKey?: readonly string[];
@@ -41,19 +42,39 @@ export function addUser(program: Command, io: Io): void {
     example: `user add ada --role teller --api-key ada.key ${EXAMPLE_FLAGS}`,
   })
     .argument("<user-id>", "the name of the user, such as ada or ada@example.org", userId)
-    .option("--role <name>", "a role of the application; repeat it for several", paths)
+    .option(
+      "--role <name>",
+      "a role of the application; repeat it for several. In a log, append, read and log:NAME limit the key",
+      paths,
+    )
     .option("--certificate <file>", "the certificate that the user shows in TLS, in PEM; repeat it for several", paths)
-    .option("--api-key <file>", "a file with the user's API key. The command makes the file if there is none", paths);
+    .option(
+      "--api-key <file>",
+      "a file with the user's API key. The command makes the file if there is none. In a log, it gets a whole setting (default: USER.setting.txt)",
+      paths,
+    );
   addVote(io, add, async (id: string, options: AddOptions) => {
     const { role: roles = [], certificate = [], apiKey = [] } = options;
     const { certificateIn, apiKeyIn } = await import("../governance/users.js");
+    const made = apiKey.filter((path) => !existsSync(path));
     const credentials = await Promise.all([
       ...certificate.map((path) => certificateIn(path, (line) => io.warnLine(line))),
       ...apiKey.map(apiKeyIn),
     ]);
+    let notes: readonly string[] = [];
     return {
-      action: async () => ({ type: "set-user", userId: id, user: { roles, credentials } }),
-      outcome: () => "the service knows the user",
+      async action(client) {
+        const { settingsFor } = await import("../served-log/user-setting.js");
+        const user = { id, files: apiKey, made, hasProof: credentials.length > 0 };
+        const own = options.dataDir === undefined ? await settingsFor(client, user, io.stdoutIsTerminal) : undefined;
+        notes = own?.notes ?? [];
+        return {
+          type: "set-user",
+          userId: id,
+          user: { roles, credentials: [...credentials, ...(own?.credentials ?? [])] },
+        };
+      },
+      outcome: () => ["the service knows the user", ...notes].join("\n"),
     };
   });
 

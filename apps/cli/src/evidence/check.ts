@@ -16,12 +16,12 @@ import { refusedFor } from "@sealane/verify/internal";
 import { anchorOf, isOtherSigner, visibleText } from "@sealane/verify/parts";
 import { formatTxId, type TxId } from "@sealane/wire";
 import { usageError } from "../cli-error.js";
-import { idOf, nativeSuite, readServicePems } from "../inputs.js";
+import { type Input, idOf, nameOf, nativeSuite, readServicePems } from "../inputs.js";
 import type { EvidenceFile } from "./evidence-file.js";
 import type { WithFlags } from "./key-history.js";
 import { Refusal } from "./refusal.js";
 
-export type CheckFlags = (WithFlags | { readonly serviceCert?: string; readonly with?: undefined }) & {
+export type CheckFlags = (WithFlags | { readonly serviceCert?: Input; readonly with?: undefined }) & {
   /** All files of `--service-cert`, if it was given several times. */
   readonly serviceCerts?: readonly string[] | undefined;
 };
@@ -77,12 +77,12 @@ export async function checkFile<K extends Kind>(
 }
 
 /** @returns one certificate for each key. */
-async function readTrusted(paths: readonly string[]): Promise<Trusted[]> {
+async function readTrusted(paths: readonly Input[]): Promise<Trusted[]> {
   const byId = new Map<string, Trusted>();
   for (const path of paths) {
     const pems = await readServicePems(path);
     for (const [index, pem] of pems.entries()) {
-      const name = pems.length === 1 ? path : `number ${index + 1} of ${pems.length} in ${path}`;
+      const name = pems.length === 1 ? nameOf(path) : `number ${index + 1} of ${pems.length} in ${nameOf(path)}`;
       if (!byId.has(idOf(pem))) byId.set(idOf(pem), { pem, name });
     }
   }

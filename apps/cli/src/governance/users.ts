@@ -8,6 +8,7 @@ import { InputError, readChain } from "@sealane/crypto/input";
 import { errorCode, fieldsOf, hex, safeText, utf8 } from "@sealane/wire";
 import { type Credential, parseUsersPage, type UsersPage } from "@sealane/wire/api";
 import { CliError } from "../cli-error.js";
+import { keyIn } from "../connection.js";
 import { readInput, readText, nativeSuite as suite } from "../inputs.js";
 import { diskProblem } from "../sentence.js";
 
@@ -84,12 +85,16 @@ export async function apiKeyIn(path: string): Promise<Credential> {
       throw new CliError(`the API key cannot be written to ${shownPath(path)}: ${why}`);
     }
   }
-  const key = (await readText(path, "an API key")).trim();
+  return { type: "api-key", digest: hex(suite.sha256(utf8(await apiKeyText(path)))) };
+}
+
+export async function apiKeyText(path: string): Promise<string> {
+  const key = keyIn((await readText(path, "an API key")).trim());
   // Anyone can try keys against the hash in the ledger.
   if (!/^[!-~]{32,255}$/.test(key)) {
     throw new CliError(`${shownPath(path)} holds no API key: expected one line with 32 to 255 random characters`);
   }
-  return { type: "api-key", digest: hex(suite.sha256(utf8(key))) };
+  return key;
 }
 
 function dayOf(ms: number): string {

@@ -1,14 +1,16 @@
 /** The flags with which a command reads a ledger in place of a service. */
+
 import type { Command } from "commander";
 import { usageError } from "../cli-error.js";
 import { mapOption } from "../commands/subject.js";
+import type { Input } from "../inputs.js";
 
 export interface LedgerFlags {
   readonly ledger: string;
   readonly secrets: string;
   readonly map?: string;
   readonly committed?: boolean;
-  readonly serviceCert: string;
+  readonly serviceCert: Input;
 }
 
 const FOR_A_NODE = [

@@ -7,6 +7,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { usageError } from "../cli-error.js";
 import { duration } from "../durations.js";
 import { acceptedRecoveriesOf } from "../evidence/accepted-recoveries.js";
+import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
 
 /** A publisher that runs every minute has several tries in this time. */
@@ -26,7 +27,7 @@ export interface WitnessFlags {
   readonly waitMs: number;
   /** Whether the command waits for a time stamp. */
   readonly awaitsStamp?: boolean;
-  readonly serviceCert: string;
+  readonly serviceCert: Input;
 }
 
 export interface RecordFlags {
@@ -83,7 +84,7 @@ export function waitOption(what: string): Option {
  * @throws {CliError} for flags that do not go together.
  */
 export function recordFlagsOf(command: Command, io: Io): RecordFlags {
-  type Flags = Partial<WitnessFlags & RecordFlags> & { readonly wait: number; readonly serviceCert: string };
+  type Flags = Partial<WitnessFlags & RecordFlags> & { readonly wait: number; readonly serviceCert: Input };
   const { record = false, callers = false, policy, checkpoints, wait: waitMs, serviceCert } = command.opts<Flags>();
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
   const acceptedRecoveries = acceptedRecoveriesOf(command, io);

@@ -29,7 +29,13 @@ import { OperateError } from "../errors.js";
 import { stoppable } from "../stoppable.js";
 import { makeNoteFolder, notePath, readNote, writeNote } from "./notes.js";
 
-export { ensureRecoveryFile, folderKeyProblem, putKeysBack, type RecoveryParts } from "./recovery-file.js";
+export {
+  ensureRecoveryFile,
+  folderKeyProblem,
+  makeRecoveryFile,
+  putKeysBack,
+  type RecoveryParts,
+} from "./recovery-file.js";
 export { noteSettings } from "./settings-notes.js";
 
 /** A whole run notices files that the backup has lost, and copies the newest snapshot. */

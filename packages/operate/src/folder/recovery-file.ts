@@ -33,20 +33,26 @@ export interface RecoveryParts {
  */
 export async function ensureRecoveryFile(folder: string): Promise<string | undefined> {
   const path = join(folder, NODE_FILES.recoveryKey);
-  if (!existsSync(path)) {
-    const problem = await folderKeyProblem(folder);
-    if (problem !== undefined) return problem;
-    const names = [NODE_FILES.memberEncryptionKey, NODE_FILES.memberKey, NODE_FILES.service];
-    const [encryptionKey, signingKey, certificate] = await Promise.all(names.map((name) => textIn(folder, name)));
-    if (encryptionKey && signingKey && certificate && !`${encryptionKey}${signingKey}`.includes("ENCRYPTED"))
-      await writeRecoveryFile(folder, { encryptionKey, signingKey, certificate });
-  }
+  const problem = await makeRecoveryFile(folder);
+  if (problem !== undefined) return problem;
   const isMade = existsSync(path);
   if ((await readNote<{ isMade: boolean }>(notePath(folder, TOLD)))?.isMade === isMade) return undefined;
   await writeNote(notePath(folder, TOLD), { isMade });
   return isMade
     ? `only ${path} opens the backups of this ledger. Copy that file to a safe place now, away from the ledger and its backup`
-    : `only your copy of ${NODE_FILES.memberEncryptionKey} opens the backups of ${folder}. With both keys member0.* in that folder, it makes one recovery file`;
+    : `only your copy of ${NODE_FILES.memberEncryptionKey} opens the backups of ${folder}, or your copy of ${NODE_FILES.recoveryKey}. With both keys member0.* in that folder, it makes one recovery file`;
+}
+
+/** Like `ensureRecoveryFile`, but it returns a sentence only for a damaged key. */
+export async function makeRecoveryFile(folder: string): Promise<string | undefined> {
+  if (existsSync(join(folder, NODE_FILES.recoveryKey))) return undefined;
+  const problem = await folderKeyProblem(folder);
+  if (problem !== undefined) return problem;
+  const names = [NODE_FILES.memberEncryptionKey, NODE_FILES.memberKey, NODE_FILES.service];
+  const [encryptionKey, signingKey, certificate] = await Promise.all(names.map((name) => textIn(folder, name)));
+  if (encryptionKey && signingKey && certificate && !`${encryptionKey}${signingKey}`.includes("ENCRYPTED"))
+    await writeRecoveryFile(folder, { encryptionKey, signingKey, certificate });
+  return undefined;
 }
 
 /** Gives a restored folder the file and the keys with which its owner has restored it. */

@@ -1,6 +1,5 @@
 /** Serves the application's reads and writes, and does for it what no client asks for. */
 import { openApiOf } from "../../../app/openapi.js";
-import { LOG_APP } from "../../../app/ownership.js";
 import type { Feature } from "../../feature.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 import { gatheredWrites } from "./gathered.js";
@@ -10,7 +9,7 @@ import { schedule } from "./schedule.js";
 
 export function application(parts: NodeParts, issuers: Issuers): Feature {
   const { app } = parts.config;
-  let description: { readonly info?: object } | undefined;
+  let description: object | undefined;
   return {
     endpoints: app.routes.filter((route) => route.type !== "history"),
     duties: [issuers, schedule(parts)],
@@ -20,9 +19,7 @@ export function application(parts: NodeParts, issuers: Issuers): Feature {
         type: "local",
         run() {
           description ??= parts.execution.orExplain("GET /openapi.json", () => openApiOf(app));
-          return parts.execution.isLog
-            ? { ...description, info: { ...description.info, title: LOG_APP } }
-            : description;
+          return description;
         },
       },
       "PUT /node/issuer": { type: "local", run: ({ body }, nowMs) => issuers.handleQuestion(body, nowMs) },
