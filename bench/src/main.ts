@@ -17,6 +17,7 @@ import { buildEtcdGenerator } from "./load/etcd-generator.js";
 import { formatSection, type Section } from "./measure/report.js";
 import { type MillionOptions, runMillion } from "./million/index.js";
 import { benchReleases } from "./releases/index.js";
+import { benchShortLived } from "./releases/short-lived.js";
 import { etcdVersion } from "./servers/etcd.js";
 import { benchTable, type TableOptions } from "./table/index.js";
 import { BACKLOGS, GROUPS } from "./table/lines.js";
@@ -76,6 +77,11 @@ bench("releases", "the processor time of a write beside that of an earlier relea
   .requiredOption("--release <dir>", "a built checkout of the earlier release")
   .action((options: Options & { readonly release: string }) =>
     print(failOnRemarks(one(benchReleases(options.quick, options.release))), options),
+  );
+bench("function", "a new process that appends once, beside an earlier release; fails if it needs more processor time")
+  .requiredOption("--release <dir>", "a built checkout of the earlier release")
+  .action((options: Options & { readonly release: string }) =>
+    print(failOnRemarks(one(benchShortLived(options.quick, options.release))), options),
   );
 bench("channel", "connect() and listen() beside TCP and TLS")
   .option("--stream", "measure only the streams of 1 MiB messages", false)

@@ -1,5 +1,6 @@
 /** `connect` in Node. The entry point `sealane` has it too, so this file loads no verifier. */
 import type { Schema } from "@sealane/wire/api";
+import { malformed } from "./errors.js";
 import type { ApplicationClient, ConnectOptions, ProvingClient } from "./interface.js";
 import { NodeClient } from "./node/node-client.js";
 import { nodePlatform } from "./node/platform.js";
@@ -73,7 +74,11 @@ export function connect(options: ConnectOptions): WithLogs;
  */
 export function connect<App>(options: ConnectOptions): ApplicationClient<App>;
 export function connect(given: ConnectOptions | string | undefined, options: SettingOptions = {}): ProvingClient {
-  if (!isGivenAsSetting(given)) return new NodeClient(given, nodePlatform(given));
+  if (!isGivenAsSetting(given)) {
+    if (given.urls === undefined)
+      throw malformed("write `connect(setting)`, or `connect({ urls, serviceCertificate })`");
+    return new NodeClient(given, nodePlatform(given));
+  }
   const setting = settingIn(given);
   return new SettingClient(setting, connectOptionsOf(setting, options));
 }

@@ -1,6 +1,6 @@
 /** A node's side of sessions, with a real WebSocket and an answer that the test chooses. */
 import { createServer } from "node:https";
-import { createSelfSigned, createServiceIdentity, endorse, pemEncode } from "@sealane/crypto";
+import { createSelfSigned, createServiceIdentity, endorse, pemEncode, spkiHash } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { fromUtf8, utf8 } from "@sealane/wire";
 import {
@@ -24,6 +24,7 @@ const stranger = createServiceIdentity(suite, { name: "Sealane service", ...time
 const names = { name: "node", hosts: ["127.0.0.1"], ...times };
 
 export const serviceCertificate = pemEncode("CERTIFICATE", service.certificate);
+export const fingerprint = spkiHash(suite, service.keyPair.publicKey.spki);
 const key = pemEncode("PRIVATE KEY", suite.exportPrivateKey(node.privateKey));
 /** What a node can show: a certificate of its service, of another one, or of nobody. */
 export const CERTIFICATES = {
@@ -43,6 +44,8 @@ export interface NodeBehaviour {
   readonly shows?: readonly [Shown, ...Shown[]];
   /** Without it, the server opens no sessions. */
   readonly session?: (message: ClientMessage, socket: WebSocket) => void;
+  /** What the opening of a session names as the last commit. */
+  readonly lastCommit?: () => string;
   /** Answers plain requests. */
   readonly plain?: (call: Pick<Call, "method" | "path">) => unknown;
 }
@@ -50,13 +53,23 @@ export interface NodeBehaviour {
 export interface FakeNode {
   readonly url: string;
   readonly connections: number;
+  /** How many connections have brought a byte after the handshake. */
+  readonly usedConnections: number;
   /** Every request that has arrived, in a session or alone, as "GET /path". */
   readonly requests: readonly string[];
   readonly sockets: ReadonlySet<WebSocket>;
 }
 
-export async function fakeNode({ shows = ["endorsed"], session, plain }: NodeBehaviour): Promise<FakeNode> {
-  const identity = (shown: Shown) => ({ key, cert: pemEncode("CERTIFICATE", CERTIFICATES[shown]) });
+export async function fakeNode({
+  shows = ["endorsed"],
+  session,
+  plain,
+  lastCommit = () => "2.2",
+}: NodeBehaviour): Promise<FakeNode> {
+  // Anybody can copy the certificate of the service.
+  const chainOf = (shown: Shown) =>
+    pemEncode("CERTIFICATE", CERTIFICATES[shown]) + (shown === "own" ? "" : serviceCertificate);
+  const identity = (shown: Shown) => ({ key, cert: chainOf(shown) });
   const [first, ...later] = shows;
   const requests: string[] = [];
   let connections = 0;
@@ -71,8 +84,10 @@ export async function fakeNode({ shows = ["endorsed"], session, plain }: NodeBeh
     const next = later.shift();
     if (next !== undefined) server.setSecureContext(identity(next));
   });
+  const secured = [];
+  server.on("secureConnection", (socket) => secured.push(socket));
   const sessions = new WebSocketServer({ noServer: true, handleProtocols: () => SESSION_PROTOCOL });
-  sessions.on("headers", (lines) => lines.push(`${LAST_COMMIT}: 2.2`));
+  sessions.on("headers", (lines) => lines.push(`${LAST_COMMIT}: ${lastCommit()}`));
   if (session !== undefined) {
     server.on("upgrade", (request, stream, head) => {
       if (request.url !== SESSION_PATH) throw new Error(`no session at ${request.url}`);
@@ -97,6 +112,9 @@ export async function fakeNode({ shows = ["endorsed"], session, plain }: NodeBeh
     url: `https://127.0.0.1:${address.port}`,
     requests,
     sockets: sessions.clients,
+    get usedConnections() {
+      return secured.filter(({ bytesRead }) => bytesRead > 0).length;
+    },
     get connections() {
       return connections;
     },

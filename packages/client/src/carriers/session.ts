@@ -20,6 +20,8 @@ import type { Platform, Socket, SocketEnd } from "./platform.js";
 
 /** A node that does not open the session within this time counts as unreachable. */
 const OPEN_TIMEOUT_MS = 5_000;
+/** A handshake that a freeze has interrupted is probably dead, so it gets less time. */
+const OPEN_AFTER_FREEZE_MS = 1_000;
 /**
  * A session ends when the node has said nothing for this long. Then the client has no calls, or the
  * node is gone. Nodes answer each call sooner, and keep a silent session for longer.
@@ -113,6 +115,9 @@ export class Session implements Holder {
   /** A write on a dead connection would be in doubt. So the session ends as soon as it is idle. */
   handleThaw(): void {
     this.#wasFrozen = true;
+    if (this.#state !== "opening") return;
+    this.#cancelTimer();
+    this.#cancelTimer = this.#config.clock.after(OPEN_AFTER_FREEZE_MS, () => this.#handleSilence(), true);
   }
 
   close(): void {

@@ -3,10 +3,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { resolveSetting } from "@sealane/client/internal";
-import { expect, test } from "vitest";
+import { expect, expectTypeOf, test } from "vitest";
+import { z } from "zod";
+import { vote } from "../../../node/src/host/vote.js";
 import { connect, open } from "../../src/index.js";
-import { all, newFolder } from "../support.js";
-import { connected, KEY, served, settingOf } from "./service.js";
+import { all, newFolder, warnings } from "../support.js";
+import { connected, fingerprintOf, KEY, served, settingOf } from "./service.js";
 
 test("a setting is enough to write as its user, and each kind of evidence may be the first call", async () => {
   const cluster = await served();
@@ -52,6 +54,42 @@ test("one address and one call are enough to survive the loss of that node", asy
   await cluster.nodes[0].stop();
   await ledger.append(2);
   expect(await all(ledger.events())).toMatchObject([{ value: 1 }, { value: 2 }]);
+});
+
+test("a setting outlasts one change of the service key, with a warning", async () => {
+  const heard = warnings();
+  const cluster = await served();
+  const [node] = cluster.nodes;
+  const setting = settingOf(cluster);
+  async function rotate(serviceCertificate: string): Promise<string> {
+    const action = { type: "rotate-service-key", current: fingerprintOf(serviceCertificate) };
+    await vote({ apiUrl: node.apiUrl, serviceCertificate }, cluster.memberKey, action);
+    await expect.poll(() => node.serviceCertificate).not.toBe(serviceCertificate);
+    return node.serviceCertificate;
+  }
+  const running = connected(setting);
+  const { key } = await running.append(1);
+  const renewed = await rotate(cluster.serviceCertificate);
+  for (const ledger of [running, connected(setting)]) {
+    await ledger.proof(key);
+    expect(ledger.serviceCertificate).toBe(renewed);
+  }
+  expect(heard).toEqual([expect.stringContaining("new fingerprint")]);
+  await connected(settingOf({ ...cluster, serviceCertificate: renewed })).append(2);
+
+  await rotate(renewed);
+  await expect(connected(setting).append(3)).rejects.toMatchObject({ code: "untrusted", retryable: false });
+});
+
+test("`connect` gives the types of `open`", () => {
+  const schema = z.object({ total: z.number() });
+  const before = () => open("./ledger", { schema, as: "ada" });
+  const after = () => connect(process.env.AUDIT_LOG, { schema, as: "ada" });
+  expectTypeOf<ReturnType<typeof after>>().toExtend<Awaited<ReturnType<typeof before>>>();
+  // @ts-expect-error The schema wants a number.
+  void (() => after().log("acme").append({ total: "900" }));
+  // @ts-expect-error A service keeps its own backup.
+  void (() => connect(process.env.AUDIT_LOG, { backup: "./backup" }));
 });
 
 test("`open` refuses a setting, does not show it, and makes no folder", async () => {
