@@ -35,6 +35,21 @@ type OfSetting<Client> = Omit<Client, "close" | "serviceCertificate"> &
     }>;
   };
 
+// An argument of the type `any` takes the first form, and `Parameters` takes the last one. So the
+// released forms stand at both ends.
+
+/** Connects to a service, and checks and types the values of its records with a schema. */
+export function connect<Input, Output>(
+  options: ConnectOptions & { readonly schema: Schema<Input, Output> },
+): WithLogs<Input, Output>;
+/**
+ * Connects to a service. It opens the first connection with the first call.
+ * @throws {ClientError} `malformed` when an option is invalid.
+ * @example
+ * const client = connect({ urls: ["https://127.0.0.1:8001"], serviceCertificate });
+ * const { txId } = await client.put("ship-1", { name: "Vega" });
+ */
+export function connect(options: ConnectOptions): WithLogs;
 /** Connects to the service of a setting, and checks and types its values with a schema. */
 export function connect<Input, Output>(
   setting: string | undefined,
@@ -52,18 +67,6 @@ export function connect<Input, Output>(
 export function connect(setting: string | undefined, options?: SettingOptions): OfSetting<WithLogs>;
 /** Connects to the service of a setting, whose application has the type `App`. */
 export function connect<App>(setting: string | undefined, options?: SettingOptions): OfSetting<ApplicationClient<App>>;
-/** Connects to a service, and checks and types the values of its records with a schema. */
-export function connect<Input, Output>(
-  options: ConnectOptions & { readonly schema: Schema<Input, Output> },
-): WithLogs<Input, Output>;
-/**
- * Connects to a service. It opens the first connection with the first call.
- * @throws {ClientError} `malformed` when an option is invalid.
- * @example
- * const client = connect({ urls: ["https://127.0.0.1:8001"], serviceCertificate });
- * const { txId } = await client.put("ship-1", { name: "Vega" });
- */
-export function connect(options: ConnectOptions): WithLogs;
 /**
  * Connects to a service whose application has the type `App`. Import only its type, so that no code
  * of the application gets into your program.

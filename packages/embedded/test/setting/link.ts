@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { onTestFinished } from "vitest";
 
-/** An answer waits this long, so that all which the client sends without it counts as one flight. */
+/** An answer waits this long, so that all which the client sends before it is one flight. */
 const DELAY_MS = 50;
 
 export async function linkTo(address: string) {

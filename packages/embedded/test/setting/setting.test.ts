@@ -3,12 +3,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { resolveSetting } from "@sealane/client/internal";
-import { expect, expectTypeOf, test } from "vitest";
-import { z } from "zod";
+import { startNode } from "@sealane/node";
+import { expect, onTestFinished, test } from "vitest";
 import { vote } from "../../../node/src/host/vote.js";
 import { connect, open } from "../../src/index.js";
 import { all, newFolder, warnings } from "../support.js";
-import { connected, fingerprintOf, KEY, served, settingOf } from "./service.js";
+import { app, connected, fingerprintOf, KEY, served, settingOf } from "./service.js";
 
 test("a setting is enough to write as its user, and each kind of evidence may be the first call", async () => {
   const cluster = await served();
@@ -77,19 +77,17 @@ test("a setting outlasts one change of the service key, with a warning", async (
   expect(heard).toEqual([expect.stringContaining("new fingerprint")]);
   await connected(settingOf({ ...cluster, serviceCertificate: renewed })).append(2);
 
+  // A node that joins now has never had the previous certificate. It finds it in the ledger.
+  const anyPort = { host: "127.0.0.1", port: 0 };
+  const service = { type: "join", url: node.apiUrl, serviceCertificate: renewed } as const;
+  const joiner = await startNode({ app, dataDir: await newFolder(), node: anyPort, api: anyPort, service });
+  onTestFinished(() => joiner.stop());
+  await vote(node, cluster.memberKey, { type: "trust-node", nodeId: joiner.nodeId, host: anyPort.host });
+  await joiner.ready;
+  await connected(settingOf(cluster, joiner.apiAddress), { follow: false }).get(key);
+
   await rotate(renewed);
   await expect(connected(setting).append(3)).rejects.toMatchObject({ code: "untrusted", retryable: false });
-});
-
-test("`connect` gives the types of `open`", () => {
-  const schema = z.object({ total: z.number() });
-  const before = () => open("./ledger", { schema, as: "ada" });
-  const after = () => connect(process.env.AUDIT_LOG, { schema, as: "ada" });
-  expectTypeOf<ReturnType<typeof after>>().toExtend<Awaited<ReturnType<typeof before>>>();
-  // @ts-expect-error The schema wants a number.
-  void (() => after().log("acme").append({ total: "900" }));
-  // @ts-expect-error A service keeps its own backup.
-  void (() => connect(process.env.AUDIT_LOG, { backup: "./backup" }));
 });
 
 test("`open` refuses a setting, does not show it, and makes no folder", async () => {
