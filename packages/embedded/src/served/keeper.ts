@@ -13,6 +13,7 @@ import { errorMessage, parseTxId } from "@sealane/wire";
 import { type NodeState, standingOf } from "@sealane/wire/api";
 import { Backups } from "../backups.js";
 import { Checkpoints } from "../checkpoints.js";
+import { pause } from "../clocks.js";
 import type { Home, KeptLog } from "../home.js";
 import { inTime } from "../in-time.js";
 import type { Plan, Served } from "./plan.js";
@@ -27,6 +28,8 @@ const RETRIED_MS = 1_000;
 const PATIENCE_MS = 60_000;
 /** How often a node that does not lead looks whether it can see the backup. */
 const SEE_EVERY_MS = 3_600_000;
+const SETTLE_MS_MAX = 2_000;
+const SETTLE_PAUSE_MS = 10;
 /** A container has ten seconds to stop, for the last round, the handover and the last copy. */
 const STOP_MS_MAX = 4_000;
 
@@ -83,7 +86,7 @@ export class Keeper {
 
   /** Call this before the node hands its role over. It runs a last round, and never rejects. */
   async finish(): Promise<void> {
-    if (this.#backups === undefined && this.#node.state().role === "primary") await this.#settle();
+    await this.#settle();
     this.#isEnding = true;
     const [checkpoints, backups] = [this.#checkpoints?.work, this.#backups?.work];
     const late = () => new Error(`the last checkpoint was not finished in ${STOP_MS_MAX} ms`);
@@ -121,7 +124,7 @@ export class Keeper {
       steps.run("store the settings of time stamps and backups", () => this.#store(), RETRIED_MS);
       return;
     }
-    if (head["settings/checkpoints"] === undefined && head["settings/backup"] === undefined) return;
+    if (!hasSettings(head)) return;
     steps.run("note the settings for its next start", () => this.#noteServed(head, state));
     if (state.role === "primary") {
       steps.run("get time stamps or ask witnesses", () => this.#leadCheckpoints(head));
@@ -132,16 +135,15 @@ export class Keeper {
     }
   }
 
-  /** Looks now, and waits a moment for the steps that this begins. */
+  /** Looks again and again, for a moment at most, until the settings are stored and in effect. */
   async #settle(): Promise<void> {
-    const twice = async (): Promise<void> => {
-      // The first look may only store the settings.
-      for (const _ of ["store", "lead"]) {
-        this.#look();
-        await this.#steps.settled();
-      }
-    };
-    await inTime(twice(), STOP_MS_MAX, () => new Error()).catch(() => {});
+    for (const untilMs = performance.now() + SETTLE_MS_MAX; performance.now() < untilMs; await pause(SETTLE_PAUSE_MS)) {
+      this.#look();
+      const [head, { phase, role }] = [this.#line.head, this.#node.state()];
+      if (head === undefined || phase !== "active" || this.#isEnding) return;
+      const leads = this.#checkpoints !== undefined && this.#backups !== undefined;
+      if (this.#isStored && (leads || role !== "primary" || !hasSettings(head))) return;
+    }
   }
 
   async #store(): Promise<void> {
@@ -235,6 +237,10 @@ export class Keeper {
     const work = this.#checkpoints?.work;
     return this.#rounds.answer(question.id, async () => work?.round(true));
   }
+}
+
+function hasSettings(head: Head): boolean {
+  return (head["settings/checkpoints"] ?? head["settings/backup"]) !== undefined;
 }
 
 function isAlone({ nodes }: NodeState): boolean {

@@ -9,7 +9,7 @@ const REPEAT_MS = 3_600_000;
 
 export class Steps {
   readonly #warn: (text: string) => void;
-  readonly #running = new Map<string, Promise<void>>();
+  readonly #running = new Set<string>();
   readonly #failing = new Map<string, { readonly warnAtMs: number; readonly retryAtMs: number }>();
 
   constructor(warn: (text: string) => void) {
@@ -30,14 +30,9 @@ export class Steps {
       if (isDue) this.#warn(safeText(`this node cannot ${what}: ${errorMessage(cause)}`));
       this.#failing.set(what, { warnAtMs: isDue ? nowMs + REPEAT_MS : warnAtMs, retryAtMs: nowMs + RETRY_MS });
     };
-    const done = step()
+    this.#running.add(what);
+    void step()
       .then(() => void this.#failing.delete(what), failed)
       .finally(() => this.#running.delete(what));
-    this.#running.set(what, done);
-  }
-
-  /** Resolves when the steps that are under way have ended. */
-  async settled(): Promise<void> {
-    await Promise.all(this.#running.values());
   }
 }
