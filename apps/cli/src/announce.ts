@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
+import type { Settings } from "@sealane/embedded/internal";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RunningNode } from "@sealane/node";
 import { AWAITS_REPAIR, awaitsRepair, isSetting, repairAdvice } from "@sealane/wire/internal";
@@ -11,24 +12,26 @@ import type { Io } from "./io.js";
 import { memberFlags } from "./served-log/member-flags.js";
 import { shell } from "./shell.js";
 
+interface Beginning extends Readonly<Record<"resumed" | "isFirst" | "isRecovery" | "hadSetting", boolean>> {
+  /** Undefined if the node has no keeper, or does not know them yet. */
+  readonly settings: Settings | undefined;
+}
+
 /** Prints the node's addresses and files, for a person or as one JSON line. */
 export async function announce(
   io: Io,
   flags: NodeFlags,
   node: RunningNode,
   monitorUrl: string | undefined,
-  {
-    resumed,
-    isFirst,
-    isRecovery,
-    hadSetting,
-  }: Readonly<Record<"resumed" | "isFirst" | "isRecovery" | "hadSetting", boolean>>,
+  { resumed, isFirst, isRecovery, hadSetting, settings }: Beginning,
 ): Promise<void> {
   const dataDir = resolve(flags.dataDir);
   const serviceCertificate = join(dataDir, NODE_FILES.service);
   const { servesLog } = await import("@sealane/node/internal");
   const { growthLines, keyLines, logFacts } = await import("./served-log/next-steps.js");
   const log = servesLog(node) ? logFacts(node, dataDir) : undefined;
+  const { keptFacts, keptRows } = await import("./served-log/kept-rows.js");
+  const kept = log && settings && keptFacts(settings);
   const memberKey = [NODE_FILES.memberKey, NODE_FILES.recoveryKey].map((name) => join(dataDir, name)).find(existsSync);
   const { phase } = node.state();
   const facts = {
@@ -44,6 +47,7 @@ export async function announce(
     memberKey: memberKey ?? null,
     pid: process.pid,
     ...log,
+    ...kept,
   };
   if (flags.json === true) {
     await io.printLine(JSON.stringify(facts));
@@ -58,6 +62,7 @@ export async function announce(
     ["data", dataDir],
     ["service certificate", serviceCertificate],
     ...(memberKey === undefined ? [] : [["member key", memberKey] satisfies [string, string]]),
+    ...(kept === undefined ? [] : keptRows(kept)),
   ];
   for (const [label, text] of rows) await io.printLine(`${`${label}:`.padEnd(21)}${text}`);
   if (log !== undefined && phase !== "pending") {

@@ -42,6 +42,12 @@ export function nameOf(input: Input): string {
   return typeof input === "string" ? input : input.name;
 }
 
+/** For a file that may be a pipe, and that a command needs twice. */
+export function readOnce(input: Input): Input {
+  let bytes: Promise<Uint8Array> | undefined;
+  return typeof input === "string" ? { name: input, read: () => (bytes ??= readInputFile(input)) } : input;
+}
+
 /**
  * Reads a file and makes something of it.
  * @param what - Such as "the service certificate".

@@ -114,7 +114,7 @@ test("time stamps, a witness and the backup continue through two failovers", LON
 });
 
 test("a report fails while the authority does, and never goes without in silence", LONG, async () => {
-  const { authority, heard, use, options, check, serve, connect } = await stampedFolder();
+  const { at, authority, heard, use, options, check, serve, setting, connect } = await stampedFolder();
   await use(options, 1);
   let node = await serve();
   const ledger = await connect();
@@ -128,6 +128,15 @@ test("a report fails while the authority does, and never goes without in silence
   authority.answer = authority.reply;
   expect(await check(await textOf(ledger.report()))).toMatchObject({ result: "proven" });
   await expect(ledger.backupStatus()).rejects.toThrow(TypeError);
+
+  // The commands need only the setting for that.
+  const env = { SEALANE_URL: await setting() };
+  for (const [name, ...args] of [["export", "--from", "2020-01-01"], ["get", key], ["state"]]) {
+    await ledger.append(name);
+    const made = await sealane(["proof", name, ...args, "--out", at(name)], { env });
+    expect([made.code, made.stderr]).toEqual([0, ""]);
+    expect(await check(await readFile(at(name), "utf8")), name).toMatchObject({ result: "proven" });
+  }
 
   // A node that stops gets a time stamp for its last write.
   await ledger.append(3);
@@ -145,7 +154,8 @@ test("a report fails while the authority does, and never goes without in silence
 
 test("a new log takes its settings from flags, and a later start changes one of them", LONG, async () => {
   const { at, authority, check, serve, addNode, restart, nodes, connect } = await stampedFolder();
-  await serve("--timestamp", authority.url, "--backup", at("backup"));
+  const first = await serve("--timestamp", authority.url, "--backup", at("backup"));
+  expect(first).toMatchObject({ timestamp: [new URL(authority.url).host], witnesses: [], backup: at("backup") });
   const ledger = await connect();
   await ledger.append(1);
   expect(await check(await textOf(ledger.report()))).toMatchObject({ result: "proven" });

@@ -8,8 +8,9 @@ import type { ExportFlags } from "../proof/export.js";
 import type { FileFlags } from "../proof/file.js";
 import type { GetProofFlags } from "../proof/get.js";
 import { addLedgerOptions, ledgerFlagsOf } from "../proof/ledger-options.js";
-import { addRecordOptions, addReportOptions, recordFlagsOf } from "../proof/record-options.js";
+import { addRecordOptions, addReportOptions } from "../proof/record-options.js";
 import type { StateFlags } from "../proof/state.js";
+import { withRecordFlags } from "../served-log/with-own-log.js";
 import { instant, since, until } from "../times.js";
 import { recordKey } from "../values.js";
 import { addCommand } from "./command.js";
@@ -47,9 +48,8 @@ export function addProof(program: Command, io: Io): void {
       const ledger = ledgerFlagsOf(get);
       const subject = subjectOf(key, flags);
       if (flags.force === true && flags.out === undefined) throw usageError("--force needs --out");
-      const more = recordFlagsOf(get, io);
       const { getProof } = await import("../proof/get.js");
-      await getProof(io, subject, { ...flags, key }, more, ledger);
+      await withRecordFlags(get, io, (more) => getProof(io, subject, { ...flags, key }, more, ledger));
     },
   );
 
@@ -72,9 +72,8 @@ export function addProof(program: Command, io: Io): void {
   ).action(async (flags: ExportFlags) => {
     const ledger = ledgerFlagsOf(exported);
     if (flags.to !== undefined && flags.to <= flags.from) throw usageError("--from must be before --to");
-    const more = recordFlagsOf(exported, io);
     const { exportPeriod } = await import("../proof/export.js");
-    await exportPeriod(io, flags, more, ledger);
+    await withRecordFlags(exported, io, (more) => exportPeriod(io, flags, more, ledger));
   });
 
   const state = addCommand(proof, "state", {
@@ -101,9 +100,8 @@ export function addProof(program: Command, io: Io): void {
       "changes nothing, because a state is always recorded",
     ),
   ).action(async (flags: StateFlags) => {
-    const more = recordFlagsOf(state, io);
     const { exportState } = await import("../proof/state.js");
-    await exportState(io, flags, more);
+    await withRecordFlags(state, io, (more) => exportState(io, flags, more));
   });
 
   const file = addCommand(proof, "file", {
@@ -117,9 +115,8 @@ export function addProof(program: Command, io: Io): void {
     .option("--key <key>", 'the record to write (default: "file/" and the digest)', recordKey)
     .option("--out <file>", 'a new file for the proof (default: the name of the file and ".proof.json")');
   addUserOptions(addRecordOptions(file)).action(async (path: string, flags: FileFlags) => {
-    const more = recordFlagsOf(file, io);
     const { proveFile } = await import("../proof/file.js");
-    await proveFile(io, path, flags, more);
+    await withRecordFlags(file, io, (more) => proveFile(io, path, flags, more));
   });
 
   const verify = addCommand(proof, "verify", {

@@ -237,7 +237,7 @@ export async function runNode(
     running = node;
     keeper = plan && new (await import("@sealane/embedded/internal")).Keeper(plan, node);
     monitor.watch(node);
-    await keeper?.settings();
+    const settings = await keeper?.settings();
     node.retired.then(
       () => logger.warn({ event: "removed" }, `the service has removed node ${node.nodeId}. You can stop it now.`),
       () => undefined, // it stopped before it was removed
@@ -282,7 +282,7 @@ export async function runNode(
     // The node may fail while `announce` still prints.
     const isFirst = !resumed && beginning.type === "new";
     await Promise.race([
-      announce(io, flags, node, monitor.url, { resumed, isFirst, isRecovery, hadSetting }),
+      announce(io, flags, node, monitor.url, { resumed, isFirst, isRecovery, hadSetting, settings }),
       node.closed,
     ]);
     await node.closed;

@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import type { OwnLog } from "@sealane/client/report/internal";
 import { isTimeZone } from "@sealane/verify/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { usageError } from "../cli-error.js";
@@ -21,7 +22,8 @@ export const CHECKPOINTS =
 export interface WitnessFlags {
   /** Without it, the file gets only time stamps. */
   readonly policy: string | undefined;
-  readonly checkpoints: string;
+  /** Where the log is published, or the log of the service's nodes. */
+  readonly checkpoints: string | OwnLog;
   /** Nobody has asked for them, so a file without any is no failure. */
   readonly isOptional?: boolean;
   readonly waitMs: number;
@@ -81,13 +83,21 @@ export function waitOption(what: string): Option {
 
 /**
  * Only a typed `--policy` counts, because the environment may name one for other commands.
+ * @param own - The log that the nodes of the service publish.
  * @throws {CliError} for flags that do not go together.
  */
-export function recordFlagsOf(command: Command, io: Io): RecordFlags {
+export function recordFlagsOf(command: Command, io: Io, own?: OwnLog): RecordFlags {
   type Flags = Partial<WitnessFlags & RecordFlags> & { readonly wait: number; readonly serviceCert: Input };
   const { record = false, callers = false, policy, checkpoints, wait: waitMs, serviceCert } = command.opts<Flags>();
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
   const acceptedRecoveries = acceptedRecoveriesOf(command, io);
+  if (own !== undefined) {
+    const typed = isTyped("policy") ? policy : undefined;
+    // The command runs a round, so there is nothing to wait for.
+    const witnesses = { policy: typed, checkpoints: own, waitMs: 0, serviceCert };
+    // Time stamps and witnesses cover "no other change" only through an entry that says so.
+    return { record: true, callers, acceptedRecoveries, witnesses };
+  }
   if (policy === undefined || !isTyped("policy")) {
     const stamping = timestampFlagsOf(command);
     const awaitsStamp = isTyped("wait");

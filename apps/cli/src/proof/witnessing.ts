@@ -31,7 +31,9 @@ export interface Witnessing {
 export async function openWitnessing(flags: WitnessFlags | undefined): Promise<Witnessing | undefined> {
   if (flags === undefined) return undefined;
   const policy = flags.policy === undefined ? undefined : await openPolicy(flags.policy);
-  return { flags, policy, log: await openPublishedLog(flags.checkpoints) };
+  const { checkpoints } = flags;
+  if (typeof checkpoints === "string") return { flags, policy, log: await openPublishedLog(checkpoints) };
+  return { flags, policy: policy ?? checkpoints.policy, log: checkpoints.log };
 }
 
 /**
@@ -97,6 +99,8 @@ async function verdictOf(
 
 async function withWitnesses(io: Io, content: () => FileContent, witnessing: Witnessing, signal: AbortSignal) {
   const { flags, policy, log } = witnessing;
+  const problem = typeof flags.checkpoints === "string" ? undefined : await flags.checkpoints.round();
+  if (problem !== undefined) io.warnLine(`sealane: ${problem}.`);
   if (flags.awaitsStamp === true) {
     const wait = durationText(flags.waitMs);
     const onWait = (): void => io.warnLine(`sealane: waiting for the next time stamp of the log, for up to ${wait}.`);
@@ -111,7 +115,8 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
   const chosen = await chooseTimestamps(content(), log, note);
   const { timestamps: stamps } = chosen;
   if (policy === undefined && stamps.length === 0) {
-    if (flags.isOptional !== true) throw new CliError("the log has no time stamp for these entries yet");
+    if (flags.isOptional !== true || typeof flags.checkpoints !== "string")
+      throw new CliError("the log has no time stamp for these entries yet");
     const folder = shell.word(dirname(flags.checkpoints));
     const publish = `sealane checkpoint publish ${folder}/log --ledger ${folder} --state-dir ${folder}/publisher --timestamp URL`;
     io.warnLine(
@@ -129,12 +134,13 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
   })();
 }
 
-function warnOfLacks(io: Io, { isStamped, isBacked, lateness }: ChosenTimestamps, { policy }: WitnessFlags): void {
+function warnOfLacks(io: Io, { isStamped, isBacked, lateness }: ChosenTimestamps, flags: WitnessFlags): void {
   if (lateness !== undefined) io.warnLine(`sealane: the file ${lateness}.`);
   if (isStamped && isBacked) return;
   let advice =
     "Add --wait 2h, which records a statement and waits until your program or `sealane checkpoint publish` gets the next time stamp";
-  if (policy !== undefined) advice = "Check the publisher's time-stamp authority";
+  if (flags.policy !== undefined || typeof flags.checkpoints !== "string")
+    advice = "Check the publisher's time-stamp authority";
   io.warnLine(`sealane: no time stamp covers the end of this file, so it will not pass --timestamp-ca. ${advice}.`);
 }
 
@@ -161,12 +167,13 @@ async function explained<T>(io: Io, name: string, { flags }: Witnessing, work: (
     return await work(stop.signal);
   } catch (error) {
     const cause: unknown = stop.signal.aborted ? stop.signal.reason : error;
-    const words = ["sealane verify", shell.word(name), "--policy", shell.word(flags.policy ?? "")];
-    const command = [...words, "--checkpoints", shell.word(flags.checkpoints)].join(" ");
-    const advice =
-      flags.policy === undefined
-        ? `"${name}" is written, but without time stamps`
-        : `The proof is written, but without witnesses. When the log has it, check it with \`${command}\``;
+    const { policy, checkpoints } = flags;
+    let advice = `"${name}" is written, but without time stamps`;
+    if (typeof checkpoints !== "string") advice = `"${name}" is written, but without time stamps or witnesses`;
+    else if (policy !== undefined) {
+      const command = `sealane verify ${shell.word(name)} --policy ${shell.word(policy)} --checkpoints ${shell.word(checkpoints)}`;
+      advice = `The proof is written, but without witnesses. When the log has it, check it with \`${command}\``;
+    }
     throw new CliError(`${errorMessage(cause).replace(/\.$/, "")}. ${advice}`, { cause, exitCode: exitCodeOf(cause) });
   } finally {
     restoreSignals();

@@ -80,8 +80,12 @@ export class Keeper {
    */
   async settings(): Promise<Settings | undefined> {
     await this.#settle();
-    const head = this.#isStored ? this.#line.head : undefined;
-    return head && settingsIn(head);
+    const head = this.#line.head;
+    if (!this.#isStored || head === undefined || !isCurrent(this.#node.state())) return undefined;
+    // The node runs all the same, and a step reports settings that it cannot read.
+    return Promise.resolve(head)
+      .then(settingsIn)
+      .catch(() => undefined);
   }
 
   /** Call this before the node hands its role over. It runs a last round, and never rejects. */
