@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { utf8 } from "@sealane/wire";
 import { formatSetting } from "@sealane/wire/internal";
+import { fetch, type RequestInit } from "undici";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { keyAppendedIn } from "../../client/src/events.js";
 import { defineApp } from "../src/app/app.js";
 import { logApp } from "../src/app/log/log-app.js";
 import { recordsApp } from "../src/app/records-app.js";
 import { answerOf } from "./fuzz/routes.js";
-import { addUser, decide, keyOf, overHttp, settingIn, shows } from "./log-world.js";
+import { addUser, agentFor, decide, keyOf, overHttp, settingIn, shows } from "./log-world.js";
 import { LoneCore } from "./lone-core.js";
 import { found, joined, resume, sharedByTests, temporaryDir, type WatchedNode } from "./support.js";
 
@@ -99,15 +99,31 @@ describe("a log with limited keys", () => {
       ).toEqual(['"own"']);
   });
 
-  test("a key that may not read finds the key of its own event, and of no other", async () => {
-    const { key, txId } = await as("tenant-writer")(`POST /events?${OWN}`, { value: 1 }, { "sealane-as": "ada" });
-    const later = await as("tenant")(`POST /events?${OWN}`, { value: 2 });
-    const client = clientOf("tenant-writer");
-    expect(await keyAppendedIn(client, { txId, prefix: PREFIX }, {})).toBe(key);
-    for (const other of [later.txId, "2.1", `9.${txId.split(".")[1]}`])
-      await expect(keyAppendedIn(client, { txId: other, prefix: PREFIX }, {})).rejects.toMatchObject({
-        code: "not-found",
-      });
+  test("a key that may not read gets the key of its event although the answer is lost", async () => {
+    const { node } = world();
+    const dispatcher = agentFor(node);
+    onTestFinished(() => dispatcher.close());
+    const appended: string[] = [];
+    const losing = async (url: string, init: RequestInit) => {
+      const response = await fetch(url, { ...init, dispatcher });
+      if (init.method !== "POST" || !response.ok) return response;
+      appended.push(JSON.parse(await response.text()).key);
+      throw new TypeError("the line is cut");
+    };
+    const headers = () => ({ ...keyOf("tenant-writer"), "sealane-as": "ada" });
+    const client = connect({ urls: [node.apiUrl], fetch: losing, headers, follow: false });
+    onTestFinished(() => client.close());
+    const { key } = await client.log("Zoë & Co").append(1);
+    expect(appended).toEqual([key]);
+  });
+
+  test("a key finds only its own events by their transaction", async () => {
+    const own = await as("tenant-writer")(`POST /events?${OWN}`, { value: 1 }, { "sealane-as": "ada" });
+    const other = await as("tenant")(`POST /events?${OWN}`, { value: 2 }, { "sealane-as": "tenant-writer" });
+    const keys = [];
+    for (const txId of [own.txId, other.txId, "2.1", `9.${own.txId.split(".")[1]}`])
+      keys.push((await as("tenant-writer")(`GET /events/own/${txId}?${OWN}`)).key);
+    expect(keys).toEqual([own.key, undefined, undefined, undefined]);
   });
 
   test("a name is recorded with the key that vouched for it, and a search finds it", async () => {

@@ -26,6 +26,18 @@ test("a name that a program gave differs from that of a user, and the verdict sa
   expect((await reportOf([{ 1: "1" }, "ada"])).parts).not.toContainEqual(warning);
 });
 
+test("a name shows the user who has vouched for it, and no other name can imitate that", async () => {
+  const callers = ["ada via web%201  (program's word)", "ada via web (program's word)"];
+  const { table } = await reportOf([{ 1: "1" }, callers[0]], [{ 2: "1" }, callers[1]]);
+  expect(table.rows.map((row) => row[1])).toEqual([
+    [
+      { mark: "unverified", text: "ada" },
+      { mark: "via", text: "web 1" },
+    ],
+    { mark: "unverified", text: "ada via web" },
+  ]);
+});
+
 test("an object shows the number that it replaced, and a new member is marked, but not in the CSV", async () => {
   const { table } = await reportOf([{ a: "900" }], [{ a: '{"eur":950}' }], [{ a: '{"eur":950,"paid":true}' }]);
   expect(table.rows.slice(1).map((row) => row.slice(3, -1))).toEqual([
