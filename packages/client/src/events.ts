@@ -62,7 +62,7 @@ export async function keyAppendedIn(
       for (const [key] of writes) return key;
     }
   } catch (error) {
-    // A limited API key may not read the changes. Nodes of 0.5.0 have no other way, and no such keys.
+    // A limited API key may not read the changes. A node of 0.5.0 has no other route for this.
     if (!(error instanceof ClientError && error.code === "forbidden")) throw error;
     const { key } = fieldsOf(
       await client.call("GET /events/own/:txId", { ...options, params: { txId }, query: { prefix } }),

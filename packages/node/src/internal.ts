@@ -8,10 +8,10 @@ export { entriesText } from "./host/directory/damage-list.js";
 export { DataDir } from "./host/directory/data-dir.js";
 export type { KeeperLine } from "./host/keeper-line.js";
 export { keeperLineOf } from "./host/local-node.js";
-export { servesLog } from "./host/log/served-log.js";
-export { settingOf } from "./host/log/setting-file.js";
 export type { NodePorts, PortHandlers } from "./host/ports.js";
 export { type RepairedFiles, repairFiles } from "./host/repair/repair-files.js";
+export { servesLog } from "./host/served-log.js";
+export { settingOf } from "./host/setting-file.js";
 export { type Clock, pause } from "./host/shared/clock.js";
 export {
   type BlockingDisk,

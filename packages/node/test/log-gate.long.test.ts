@@ -1,6 +1,6 @@
 /**
- * Without the right key, no route of a log gives an event, a caller or a user, or takes a write. The
- * routes come from the table of rights and from the application, so a new one is tried too.
+ * Without the right key, no route of a log gives an event, a caller or a user, or takes a write.
+ * The routes come from the table of rights and from the application, so a new one is tried too.
  */
 import { execFile } from "node:child_process";
 import { join } from "node:path";

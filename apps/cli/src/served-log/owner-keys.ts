@@ -1,6 +1,6 @@
 /**
- * Leaves the owner of a served log one file to move away. Its keys decide about users and nodes, and
- * they open the backups. So they do not belong on a machine with open ports.
+ * Leaves the owner of a served log one file to move away. Its keys decide about users and nodes,
+ * and they open the backups. So they do not belong on a machine with open ports.
  */
 import { createPublicKey } from "node:crypto";
 import { existsSync } from "node:fs";

@@ -64,7 +64,7 @@ const LIMITED: Readonly<Record<string, Check>> = {
 };
 
 /**
- * The decision depends only on the request and the roles. So a refusal tells nothing about the data.
+ * Only the request and the roles decide, so a refusal tells nothing about the data.
  * @throws RequestError `unauthenticated`, `forbidden`.
  */
 export function passGate(route: RoutePattern, request: RoutedRequest, caller: Caller | undefined): void {

@@ -3,12 +3,12 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { WireError } from "@sealane/wire";
 import { formatSetting, parseSetting, type Setting } from "@sealane/wire/internal";
-import { unlessThrown } from "../../base/errors.js";
-import type { DataDir } from "../directory/data-dir.js";
-import type { RunningNode } from "../running-node.js";
-import { every } from "../shared/clock.js";
-import { readService } from "../shared/keyring.js";
-import type { Problems } from "../shared/problems.js";
+import { unlessThrown } from "../base/errors.js";
+import type { DataDir } from "./directory/data-dir.js";
+import type { RunningNode } from "./running-node.js";
+import { every } from "./shared/clock.js";
+import { readService } from "./shared/keyring.js";
+import type { Problems } from "./shared/problems.js";
 
 /** A look reads only the node's memory. */
 const LOOK_MS = 250;

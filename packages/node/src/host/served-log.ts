@@ -1,16 +1,16 @@
 /** What the host does for a node that serves a log, after that node has started. */
 import { hex } from "@sealane/wire";
 import { formatSetting } from "@sealane/wire/internal";
-import { hasHadUsers, LOG_APP, recordedApp } from "../../app/ownership.js";
-import { userWithKey } from "../../app/users.js";
-import type { ApiHandlers } from "../api/api-server.js";
-import type { DataDir } from "../directory/data-dir.js";
-import { LocalNode } from "../local-node.js";
-import { ownBallot, until } from "../own-ballot.js";
-import { endorseOwnHost } from "../own-host.js";
-import type { RunningNode } from "../running-node.js";
-import type { Problems } from "../shared/problems.js";
+import { hasHadUsers, LOG_APP, recordedApp } from "../app/ownership.js";
+import { userWithKey } from "../app/users.js";
+import type { ApiHandlers } from "./api/api-server.js";
+import type { DataDir } from "./directory/data-dir.js";
+import { LocalNode } from "./local-node.js";
+import { ownBallot, until } from "./own-ballot.js";
+import { endorseOwnHost } from "./own-host.js";
+import type { RunningNode } from "./running-node.js";
 import { keepSettingCurrent, readSetting, settingOf, writeSetting } from "./setting-file.js";
+import type { Problems } from "./shared/problems.js";
 
 const FIRST_USER = "app";
 const KEY_BYTES = 32;
