@@ -2,6 +2,7 @@
  * Reads the files that users name: certificates, keys, ledger secrets. docs/files.md lists their
  * forms. Errors name the file, and never quote it.
  */
+import { statSync } from "node:fs";
 import { createSecureContext } from "node:tls";
 import {
   type Certificate,
@@ -35,6 +36,8 @@ export { nativeSuite };
 const TEXT_BYTES_MAX = 4 * 1024 * 1024;
 const CLAIMS_BYTES_MAX = 64 * 1024 * 1024;
 
+const pipedKeys = new Map<string, Input>();
+
 /** The path of a file, or something that stands for a file and limits its own size. */
 export type Input = string | { readonly name: string; read(): Promise<Uint8Array> };
 
@@ -46,6 +49,14 @@ export function nameOf(input: Input): string {
 export function readOnce(input: Input): Input {
   let bytes: Promise<Uint8Array> | undefined;
   return typeof input === "string" ? { name: input, read: () => (bytes ??= readInputFile(input)) } : input;
+}
+
+/** A command may sign a pass and then a ballot, with a key that a password manager pipes in. */
+function keyInput(path: string): Input {
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() !== false) return path;
+  const input = pipedKeys.get(path) ?? readOnce(path);
+  pipedKeys.set(path, input);
+  return input;
 }
 
 /**
@@ -135,7 +146,7 @@ export function readMember(path: Input): Promise<{ readonly pem: string; readonl
 
 /** Reads a key on P-384 or P-256, and asks for its passphrase if it has one. */
 export function readPrivateKey(path: string, what = "a member's private key"): Promise<KeyPair> {
-  return readInput(path, what, async (bytes) => {
+  return readInput(keyInput(path), what, async (bytes) => {
     const der = await withPassphrase(path, (passphrase) => decodePrivateKey(bytes, "signing", passphrase));
     try {
       return nativeSuite.importPrivateKey(der);

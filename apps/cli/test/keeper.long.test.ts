@@ -142,19 +142,19 @@ test("a report fails while the authority does, and never goes without in silence
   await ledger.append(3);
   const before = authority.requests;
   expect([(await node.stop()).code, authority.requests]).toEqual([0, before + 1]);
-  node = await serve("--timestamp", "none");
+  node = await serve("--timestamp-url", "none");
   await ledger.append(4);
   heard.length = 0;
   expect(tokensIn(await textOf(ledger.report({ record: true }))).length).toBeGreaterThan(0);
   expect([heard, authority.requests]).toEqual([
-    [expect.stringMatching(/without a time stamp.* --timestamp$/)],
+    [expect.stringMatching(/without a time stamp.* --timestamp-url$/)],
     before + 1,
   ]);
 });
 
 test("a new log takes its settings from flags, and a later start changes one of them", LONG, async () => {
   const { at, authority, check, serve, addNode, restart, nodes, connect } = await stampedFolder();
-  const first = await serve("--timestamp", authority.url, "--backup", at("backup"));
+  const first = await serve("--timestamp-url", authority.url, "--backup-to", at("backup"));
   expect(first).toMatchObject({ timestamp: [new URL(authority.url).host], witnesses: [], backup: at("backup") });
   const ledger = await connect();
   await ledger.append(1);
@@ -162,7 +162,7 @@ test("a new log takes its settings from flags, and a later start changes one of 
   await addNode();
   await addNode();
   await nodes[2].stop();
-  await restart(2, "--backup", at("second"), "--origin", "example.com/new");
+  await restart(2, "--backup-to", at("second"), "--log-origin", "example.com/new");
   await ledger.append(2);
   await expect.poll(() => existsSync(at("second")), PATIENTLY).toBe(true);
   await expect.poll(() => ledger.backupStatus(), PATIENTLY).toMatchObject({ isCurrent: true });
@@ -191,21 +191,24 @@ test("a start that would end time stamps or a backup, or fork that backup, is re
   await rename(at("unmounted"), at("backup"));
 
   await rename(at("ledger"), at("newest"));
-  expect(await refusal("--backup", at("backup"))).toMatch(
-    /has no ledger, but .* has its backup.* give --backup a new place/,
+  expect(await refusal("--backup-to", at("backup"))).toMatch(
+    /has no ledger, but .* has its backup.* give --backup-to a new place/,
   );
   expect(existsSync(at("ledger"))).toBe(false);
   await rename(at("older"), at("ledger"));
   expect(await refusal()).toMatch(/older copy/);
   await rm(at("ledger"), { recursive: true });
   await rename(at("newest"), at("ledger"));
-  expect(await refusal("--backup", at("ledger/backup"))).toMatch(/must lie apart from the folder/);
+  expect(await refusal("--backup-to", at("ledger/backup"))).toMatch(/must lie apart from the folder/);
+
+  const plain = await sealane(["start", "--data-dir", at("plain"), "--backup-to", at("other")]);
+  expect(plain).toMatchObject({ code: 2, stderr: expect.stringContaining("need --app sealane/log") });
 
   // Release 0.5.0 has left no such notes.
   for (const name of ["checkpoints", "backup"]) await rm(at(`ledger/backing-up/${name}-settings.note`));
-  expect(await refusal()).toMatch(/Give --timestamp URL or --policy FILE/);
-  expect(await refusal("--timestamp", authority.url)).toMatch(/Give --backup PLACE/);
-  const node = await serve("--timestamp", authority.url, "--backup", at("backup"));
+  expect(await refusal()).toMatch(/Give --timestamp-url URL or --witnesses FILE/);
+  expect(await refusal("--timestamp-url", authority.url)).toMatch(/Give --backup-to PLACE/);
+  const node = await serve("--timestamp-url", authority.url, "--backup-to", at("backup"));
 
   // The only node copies its last write when it stops, or says that it could not.
   await (await connect()).append(3);

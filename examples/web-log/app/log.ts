@@ -1,11 +1,12 @@
-import { open } from "sealane";
+import { connect, open } from "sealane";
 import { Event } from "./event";
 
-const ledger = await open(process.env.LEDGER ?? "./ledger", { schema: Event });
+const { AUDIT_LOG, LEDGER = "./ledger", TIMESTAMP_URL: timestamp } = process.env;
+const ledger = AUDIT_LOG
+  ? connect(AUDIT_LOG, { schema: Event })
+  : await open(LEDGER, { schema: Event, ...(timestamp && { checkpoints: { timestamp } }) });
 
-export function log(user: string, event: Event): Promise<{ key: string }> {
-  return ledger.append(event, { as: user });
-}
+export const log = (user: string, event: Event): Promise<{ key: string }> => ledger.append(event, { as: user });
 
 export function eventsOf(user: string): AsyncIterable<{ key: string; time: string; value: Event }> {
   return ledger.events({ caller: user, newestFirst: true, limit: 50 });

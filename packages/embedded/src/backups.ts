@@ -91,7 +91,7 @@ export class Backups {
     if (found === undefined || found === "fits") return;
     const command = `sealane restore ${quoted(this.#where)} --key ${NODE_FILES.recoveryKey} --data-dir ${quoted(this.#folder)}`;
     const [folder, backup] = [this.#folder, `the backup in ${this.#where}`];
-    const option = this.#home.isNode ? "--backup" : '"backup"';
+    const option = this.#home.isNode ? "--backup-to" : '"backup"';
     const refuse = (text: string) => new FolderError("backup-ahead", `${text} run: ${command}`);
     if (found === "missing")
       throw refuse(

@@ -18,8 +18,8 @@ import { join } from "node:path";
 import { startEmbeddedNode } from "@sealane/node/embedded";
 import { damageEntry } from "@sealane/tidy/damage";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { naming } from "../../node/src/app/naming.js";
 import { open } from "../src/index.js";
-import { naming } from "../src/naming.js";
 import { newFolder, opened } from "./support.js";
 
 const cacheBytes = 64 * 1024;

@@ -61,10 +61,10 @@ export const CHOOSERS = {
   preview: "image",
   embedded: "image",
   // The key of a log would be in a file.
-  timestamp: "nobody",
-  policy: "nobody",
-  origin: "nobody",
-  backup: "nobody",
+  "timestamp-url": "nobody",
+  witnesses: "nobody",
+  "log-origin": "nobody",
+  "backup-to": "nobody",
   key: "nobody",
   secrets: "nobody",
 } as const satisfies Readonly<Record<string, Chooser>>;

@@ -4,17 +4,24 @@ import { join, resolve } from "node:path";
 import type { Plan, Wishes } from "@sealane/embedded/internal";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { Command } from "commander";
-import { moduleOf } from "../app.js";
+import { LOG_APP, moduleOf } from "../app.js";
 import { usageError } from "../cli-error.js";
 import { collect } from "../values.js";
 
 const NONE = "none";
+const NO_LOG =
+  `--timestamp-url, --witnesses, --log-origin and --backup-to need --app ${LOG_APP}, without attestation. ` +
+  "Beside another node, run `sealane checkpoint publish` and `sealane backup`";
 
+/**
+ * No other command has these names. Otherwise a variable for that command, such as
+ * `SEALANE_POLICY`, would change a service.
+ */
 export interface KeeperFlags {
-  readonly timestamp?: readonly string[];
-  readonly policy?: string;
-  readonly origin?: string;
-  readonly backup?: string;
+  readonly timestampUrl?: readonly string[];
+  readonly witnesses?: string;
+  readonly logOrigin?: string;
+  readonly backupTo?: string;
 }
 
 /** What a keeper must know of the other flags of its node. */
@@ -27,28 +34,32 @@ interface Flags extends KeeperFlags {
 export function addKeeperOptions(command: Command): Command {
   const kept = "the service keeps it for all nodes, and none ends it (default: as before, or as the folder had it)";
   return command
-    .option("--timestamp <url>", `a time-stamp authority (RFC 3161); repeat it for several; ${kept}`, collect(String))
-    .option("--policy <file>", `the witnesses to ask, with their addresses; ${kept}`)
-    .option("--origin <name>", "the name of the log that witnesses sign; another name begins a new log")
-    .option("--backup <place>", `keep a backup in a directory that all nodes share, or in s3://BUCKET/PREFIX; ${kept}`);
+    .option(
+      "--timestamp-url <url>",
+      `a time-stamp authority (RFC 3161); repeat it for several; ${kept}`,
+      collect(String),
+    )
+    .option("--witnesses <file>", `a policy that names the witnesses to ask, with their addresses; ${kept}`)
+    .option("--log-origin <name>", "the name of the log that witnesses sign; another name begins a new log")
+    .option(
+      "--backup-to <place>",
+      `keep a backup in a directory that all nodes share, or in s3://BUCKET/PREFIX; ${kept}`,
+    );
 }
 
-export function hasKeeperFlags({ timestamp, policy, origin, backup }: KeeperFlags): boolean {
-  return (timestamp ?? policy ?? origin ?? backup) !== undefined;
+export function hasKeeperFlags({ timestampUrl, witnesses, logOrigin, backupTo }: KeeperFlags): boolean {
+  return (timestampUrl ?? witnesses ?? logOrigin ?? backupTo) !== undefined;
 }
 
 /** @throws {CliError} if the flags do not fit the node, or the policy cannot be used. */
 export async function wishesOf(flags: Flags): Promise<Wishes> {
   if (!hasKeeperFlags(flags)) return {};
-  if (!hasKeeper(flags))
-    throw usageError(
-      "--timestamp, --policy, --origin and --backup need a built-in application without attestation. Run `sealane checkpoint publish` and `sealane backup` beside this node",
-    );
-  const { timestamp, policy, origin, backup } = flags;
+  if (!mayBeLog(flags)) throw usageError(NO_LOG);
+  const { timestampUrl: timestamp, witnesses: policy, logOrigin: origin, backupTo: backup } = flags;
   const urls = timestamp?.join() === NONE ? [] : timestamp;
   if (urls?.some((url) => !URL.canParse(url) || !/^https?:/.test(url)))
-    throw usageError("--timestamp takes an http or https address, or none alone");
-  if (backup?.trim() === "") throw usageError("--backup is empty. Give a place, or none");
+    throw usageError("--timestamp-url takes an http or https address, or none alone");
+  if (backup?.trim() === "") throw usageError("--backup-to is empty. Give a place, or none");
   const { readPolicyText } = await import("../witness/policy-file.js");
   return {
     timestamp: urls,
@@ -69,7 +80,8 @@ export async function keeperPlan(
 ): Promise<Plan | undefined> {
   const { dataDir } = flags;
   const isFolder = existsSync(join(dataDir, NODE_FILES.embedded));
-  if (!hasKeeper(flags)) {
+  if (!mayBeLog(flags) || (isNew && flags.app !== LOG_APP)) {
+    if (hasKeeperFlags(flags)) throw usageError(NO_LOG);
     if (isFolder && [join("log", "checkpoint"), NODE_FILES.backedUp].some((name) => existsSync(join(dataDir, name))))
       warn(
         `with this application, the node does not continue the time stamps, witnesses and backups of ${dataDir}. Run \`sealane checkpoint publish\` and \`sealane backup\` beside it`,
@@ -80,17 +92,19 @@ export async function keeperPlan(
   return planKeeper({
     dataDir,
     holds: isFolder ? "folder" : isNew ? "nothing" : "other",
-    isStrict: flags.public !== true,
     wishes: await wishesOf(flags),
     async openStore(place) {
-      if (/^https?:/.test(place)) throw usageError("--backup takes a directory or s3://BUCKET/PREFIX");
+      if (/^https?:/.test(place)) throw usageError("--backup-to takes a directory or s3://BUCKET/PREFIX");
       return (await import("@sealane/operate/store")).openStore(place);
     },
     warn,
   });
 }
 
-/** An attested node writes no key to a file. An application of its own may let strangers ask. */
-function hasKeeper({ app, attestation }: Flags): boolean {
-  return moduleOf(app) === undefined && attestation === undefined;
+/**
+ * Without `--app`, only the ledger knows whether it is a log. An attested node writes no key to a
+ * file, so it has no keeper.
+ */
+function mayBeLog({ app, attestation, public: isPublic }: Flags): boolean {
+  return attestation === undefined && (app === LOG_APP || (moduleOf(app) === undefined && isPublic !== true));
 }

@@ -90,7 +90,7 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const isFolder = flags.embedded === true || (parts !== undefined && !hasPorts);
   if (isFolder && hasKeeperFlags(flags))
     throw usageError(
-      "this restore makes a folder. Give --timestamp, --policy, --origin and --backup to `sealane start`",
+      "this restore makes a folder. Give --timestamp-url, --witnesses, --log-origin and --backup-to to `sealane start`",
     );
   const { prepareRestore } = await import("@sealane/operate");
   const prepared = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });

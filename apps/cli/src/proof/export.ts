@@ -12,7 +12,7 @@ import { prefixIn } from "../values.js";
 import { type AuditFileFlags, writeAuditFile } from "./audit-file.js";
 import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
-import { asksNodesForAnchors, type RecordFlags } from "./record-options.js";
+import type { RecordFlags } from "./record-options.js";
 import { exportJson } from "./render.js";
 
 export interface ExportFlags extends AuditFileFlags {
@@ -44,10 +44,7 @@ export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledg
         const trust = { serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) };
         await write(async function* (onPage) {
           // The command adds the checkpoint afterwards, so a file is left if witnesses fail.
-          const anchors = asksNodesForAnchors(flags, more)
-            ? { record: record || undefined }
-            : { checkpoints: false as const };
-          const made = client.report({ ...asked, ...trust, ...anchors, onPage });
+          const made = client.report({ ...asked, ...trust, checkpoints: false, onPage });
           yield* decodeTextStream(await made.catch(callers ? explainCallers : undefined));
         });
       });

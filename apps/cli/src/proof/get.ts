@@ -1,6 +1,5 @@
 /** Gets the proof of a value from a node, or from a ledger. */
-import type { ProofRequest, Subject } from "@sealane/client";
-import { anchoredProof, servedLog } from "@sealane/client/report/internal";
+import type { Subject } from "@sealane/client";
 import type { Valid } from "@sealane/verify";
 import { type Description, describeProof, type ProofFacts, visibleText } from "@sealane/verify/parts";
 import { safeText } from "@sealane/wire";
@@ -10,7 +9,7 @@ import type { Io } from "../io.js";
 import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
 import { requireFree, writeNewFile } from "./new-file.js";
-import { asksNodesForAnchors, type RecordFlags } from "./record-options.js";
+import type { RecordFlags } from "./record-options.js";
 import { askedAsBytes, descriptionLines, descriptionOf } from "./render.js";
 import { warnOfOtherKey, warnOfUnusedMap } from "./warnings.js";
 import { firstTarget, openWitnessing, witnessFile, witnessProof } from "./witnessing.js";
@@ -66,20 +65,18 @@ async function ask(
   io: Io,
   subject: Subject,
   flags: GetProofFlags,
-  more: RecordFlags,
+  { record, callers }: RecordFlags,
   ledger: LedgerFlags | undefined,
 ): Promise<{ readonly proof: string; readonly facts: ProofFacts; readonly verdict?: Valid }> {
-  const [{ at }, { record, callers }] = [flags, more];
+  const { at } = flags;
   if (ledger !== undefined) {
     if (typeof subject !== "string") throw usageError("--ledger needs a key, because no endpoint runs");
     const { proofFromLedger } = await import("./from-ledger.js");
     return proofFromLedger(io, ledger, { key: subject, at });
   }
-  return withProofs(flags, async (_, client, { pem: serviceCertificate }) => {
-    const prove = (asked: ProofRequest) =>
-      client.proof(subject, asked).catch((error: unknown) => (callers ? explainCallers(error) : Promise.reject(error)));
-    const own = asksNodesForAnchors(flags, more) ? await servedLog(client, {}) : undefined;
-    if (own === undefined) return prove({ at, record, callers });
-    return anchoredProof(own, prove, { at, record: record || undefined, callers, serviceCertificate });
-  }).catch(explainFuture(at));
+  return withProofs(flags, (_, client) =>
+    client
+      .proof(subject, { at, record, callers })
+      .catch((error: unknown) => (callers ? explainCallers(error) : Promise.reject(error))),
+  ).catch(explainFuture(at));
 }

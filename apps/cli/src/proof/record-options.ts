@@ -116,11 +116,6 @@ export function recordFlagsOf(command: Command, io: Io, own?: OwnLog): RecordFla
   return { record: true, callers, acceptedRecoveries, witnesses: { policy, checkpoints, waitMs, serviceCert } };
 }
 
-/** The nodes of a served log keep its time stamps and witnesses. Flags may name another place. */
-export function asksNodesForAnchors({ dataDir }: { readonly dataDir?: string }, { witnesses }: RecordFlags): boolean {
-  return dataDir === undefined && witnesses === undefined;
-}
-
 /** An embedded ledger keeps its log in its folder. @returns undefined if there is no log to use. */
 function timestampFlagsOf(command: Command): WitnessFlags | undefined {
   const { checkpoints, dataDir, serviceCert } = command.opts<WitnessFlags & { readonly dataDir?: string }>();

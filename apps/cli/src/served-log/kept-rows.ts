@@ -19,8 +19,8 @@ export function keptFacts({ checkpoints: { timestamp = [], policy } = {}, backup
 
 export function keptRows({ timestamp, witnesses, backup }: KeptFacts): [label: string, text: string][] {
   return [
-    ["time stamps", timestamp.join(", ") || "none (--timestamp URL begins them)"],
+    ["time stamps", timestamp.join(", ") || "none (--timestamp-url URL begins them)"],
     ...(witnesses.length === 0 ? [] : [["witnesses", witnesses.join(", ")] satisfies [string, string]]),
-    ["backup", backup ?? "none (--backup PLACE begins one)"],
+    ["backup", backup ?? "none (--backup-to PLACE begins one)"],
   ];
 }

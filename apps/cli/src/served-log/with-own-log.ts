@@ -15,13 +15,16 @@ export async function withRecordFlags(
   work: (more: RecordFlags) => Promise<void>,
 ): Promise<void> {
   const flags = command.opts<SubjectFlags & { readonly ledger?: string }>();
-  const hasOtherLog = flags.ledger !== undefined || command.getOptionValueSource("checkpoints") === "cli";
-  const { userApiKey, serviceCert, userToken, clientCert, memberKey, signWith, memberPass } = flags;
-  // The work connects again, and must not ask for a passphrase or a PIN twice.
-  const hasOtherProof = (userToken ?? clientCert ?? memberKey ?? signWith ?? memberPass) !== undefined;
-  if (userApiKey === undefined || hasOtherProof || hasOtherLog) return work(recordFlagsOf(command, io));
+  const hasOtherLog =
+    (flags.ledger ?? flags.dataDir) !== undefined || command.getOptionValueSource("checkpoints") === "cli";
+  if (flags.userApiKey === undefined || hasOtherLog) return work(recordFlagsOf(command, io));
   const { readOnce } = await import("../inputs.js");
-  command.setOptionValue("userApiKey", readOnce(userApiKey)).setOptionValue("serviceCert", readOnce(serviceCert));
+  const [userApiKey, serviceCert] = [readOnce(flags.userApiKey), readOnce(flags.serviceCert)];
+  command.setOptionValue("userApiKey", userApiKey).setOptionValue("serviceCert", serviceCert);
   const { servedLog } = await import("@sealane/client/report/internal");
-  await withService(flags, async (client) => work(recordFlagsOf(command, io, await servedLog(client, {}))));
+  // The key is enough. Another proof might ask for its PIN a second time.
+  const { url, timeout, demand } = flags;
+  await withService({ ...(url && { url }), timeout, demand, serviceCert, userApiKey }, async (client) =>
+    work(recordFlagsOf(command, io, await servedLog(client, {}))),
+  );
 }

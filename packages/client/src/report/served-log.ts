@@ -18,7 +18,7 @@ const ATTEMPTS = 2;
 const FILE_BYTES_DEFAULT = 1024 * 1024;
 /** An earlier release lacks the route, and another application may refuse this caller. */
 const UNTOLD: readonly string[] = ["not-found", "forbidden", "unauthenticated"];
-const ADVICE = "Start a node of the service with --timestamp";
+const ADVICE = "Start a node of the service with --timestamp-url";
 const NOT_SERVED =
   "a report has no time stamps or witnesses, although its ledger had them as a folder. Keep publishing its log, and give that as `checkpoints`";
 

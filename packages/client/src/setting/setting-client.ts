@@ -67,7 +67,8 @@ export class SettingClient extends NodeClient {
       if (errorCode(error) !== "not-found") throw error;
     });
     const { status } = fieldsOf(answer);
-    if (status === undefined) throw new TypeError("this service keeps no backup. Start one of its nodes with --backup");
+    if (status === undefined)
+      throw new TypeError("this service keeps no backup. Start one of its nodes with --backup-to");
     const { txId, isCurrent, error } = fieldsOf(status);
     return { txId, isCurrent, error };
   }

@@ -6,7 +6,7 @@
 import { performance } from "node:perf_hooks";
 import { clearInterval, setInterval } from "node:timers";
 import type { RunningNode } from "@sealane/node";
-import { type KeeperLine, type KeeperQuestion, keeperLineOf } from "@sealane/node/internal";
+import { type KeeperLine, type KeeperQuestion, keeperLineOf, servesLog } from "@sealane/node/internal";
 import { FolderBackup } from "@sealane/operate/folder-backup/internal";
 import { type AskNode, followLog, forgetSettings, keepLog, noteSettings } from "@sealane/operate/in-folder/internal";
 import { errorMessage, parseTxId } from "@sealane/wire";
@@ -152,6 +152,8 @@ export class Keeper {
 
   async #store(): Promise<void> {
     const { dataDir, noted, wishes } = this.#plan;
+    // Strangers could ask such a service for one time stamp after the other.
+    if (!servesLog(this.#node)) throw new Error("its service does not run the application sealane/log");
     await storeSettings(dataDir, this.#ask, noted, wishes);
     await Promise.all([forgetSettings(dataDir, "checkpoints"), forgetSettings(dataDir, "backup")]);
     this.#isStored = true;

@@ -23,8 +23,6 @@ export interface PlanOptions {
   readonly dataDir: string;
   /** What the directory holds. `other` is a node, or one that will join or be restored. */
   readonly holds: "nothing" | "folder" | "other";
-  /** False for the default application without users, which earlier releases could serve too. */
-  readonly isStrict: boolean;
   readonly wishes: Wishes;
   /** The caller gives it, because a bundled program must not reach S3. */
   openStore(place: string): Promise<FileStore>;
@@ -67,25 +65,23 @@ export async function planKeeper(options: PlanOptions): Promise<Plan> {
 }
 
 /** Release 0.5.0 and a restore leave no notes of the settings. */
-async function requireSettings({ dataDir, isStrict, warn }: PlanOptions, settings: Settings): Promise<void> {
-  const refuse = (text: string): void => {
-    if (isStrict) throw new FolderError("not-embedded", text);
-    warn(text);
+async function requireSettings({ dataDir }: PlanOptions, settings: Settings): Promise<void> {
+  const refuse = (text: string): never => {
+    throw new FolderError("not-embedded", text);
   };
   const hasLog = existsSync(join(dataDir, "log", "checkpoint"));
   if (hasLog && settings.checkpoints === undefined)
     refuse(
-      `${dataDir} has time stamps or witnesses, but does not say whom to ask for new ones. Give --timestamp URL or --policy FILE. To end them, give --timestamp none`,
+      `${dataDir} has time stamps or witnesses, but does not say whom to ask for new ones. Give --timestamp-url URL or --witnesses FILE. To end them, give --timestamp-url none`,
     );
   const stateDir = join(dataDir, "publisher");
   if (hasLog && settings.checkpoints !== undefined && !existsSync(join(stateDir, "log.private.key")))
-    throw new FolderError(
-      "not-embedded",
+    refuse(
       `another publisher has the key of the log in ${join(dataDir, "log")}. Stop it, and move its state directory to ${stateDir}`,
     );
   const notes = await readdir(join(dataDir, NODE_FILES.backingUp), { withFileTypes: true }).catch(() => []);
   if (notes.some((each) => each.isDirectory()) && settings.backup === undefined)
-    refuse(`${dataDir} has a backup, but does not say where. Give --backup PLACE. To end it, give --backup none`);
+    refuse(`${dataDir} has a backup, but does not say where. Give --backup-to PLACE. To end it, give --backup-to none`);
 }
 
 async function checkBackup(plan: Omit<Plan, "archive">, place: string): Promise<void> {
@@ -105,7 +101,7 @@ async function checkBackup(plan: Omit<Plan, "archive">, place: string): Promise<
   );
   if (problem === undefined) return;
   const what = `${dataDir} has its backup in ${place}, but that ${problem}`;
-  throw new FolderError("backup-failed", `${what}. Give this node access to it, or name a place with --backup`);
+  throw new FolderError("backup-failed", `${what}. Give this node access to it, or name a place with --backup-to`);
 }
 
 function homeBeforeStart({ dataDir: folder, warn }: PlanOptions): Home {

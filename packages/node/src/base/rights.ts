@@ -102,8 +102,7 @@ export const SERVICE_ROUTES = {
   "POST /node/log": { sender: "owner", ways: ["client", "forwarded"], cost: "memory" },
   /**
    * The log that the nodes publish, and their backup. The keeper of the primary answers. A round
-   * ends with an entry, so only the built-in applications have a keeper. There, anyone who may ask
-   * for a round has a key, or may write anyway.
+   * ends with an entry, so only `sealane/log` has a keeper, where every caller has a key.
    */
   "GET /node/checkpoints": { sender: "inspector", ways: ["client", "forwarded"], cost: "memory" },
   "GET /node/checkpoints/file": { sender: "inspector", ways: ["client", "forwarded"], cost: "files" },

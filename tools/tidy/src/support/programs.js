@@ -42,6 +42,7 @@ export const PROGRAMS = {
   },
   curl: { debian: ["curl"] },
   deno: { conda: "deno" },
+  "docker-compose": { conda: "docker-compose", probe: ["config", "--help"], isDeep: true },
   flock: { debian: ["util-linux"] },
   git: { debian: ["git"] },
   go: {
