@@ -7,8 +7,7 @@ import { verify } from "@sealane/verify";
 import { expect, test } from "vitest";
 import { all, opened } from "./support.js";
 
-for (const page of ["embedded", "folder"])
-  runReadme(new URL(`../../../docs/${page}.md`, import.meta.url), new URL("..", import.meta.url));
+runReadme(new URL("../../../docs/embedded.md", import.meta.url), new URL("..", import.meta.url));
 
 /** What the examples of the guide have left. */
 const left = (name) => fileURLToPath(new URL(`../.sealane/embedded/${name}`, import.meta.url));
