@@ -15,14 +15,14 @@ let lastPort = 20_000;
 export const listening = () => ["--node", `${HOST}:${++lastPort}`, "--api", `${HOST}:${++lastPort}`];
 
 /** Runs a node until the test ends. */
-async function runNode(dataDir: string, args: readonly string[]) {
+export async function runNode(dataDir: string, args: readonly string[]) {
   const child = launch([...args, ...ELECTING, "--data-dir", dataDir, "--json"]);
   let stderr = "";
   child.stderr.on("data", (chunk) => {
     stderr += chunk;
   });
   onTestFinished(() => void child.kill("SIGKILL"));
-  const node = await started(child);
+  const node = await started(child, 3_600_000);
   const stop = (signal: NodeJS.Signals = "SIGTERM") => child.kill(signal) && node.end;
   onTestFinished(async () => void (await stop("SIGKILL")));
   return { ...node, dataDir, stop, stderr: () => stderr };

@@ -145,7 +145,7 @@ function thievesIn({ trusted, removed, pending, member }: World): readonly Thief
     },
     {
       has: "a trusted node's key",
-      is: ["anybody", "inspector", "recorded", "node", "owner"],
+      is: ["anybody", "inspector", "recorded", "node"],
       tls: selfSigned(trusted.keyPair),
       signer: trusted.keyPair,
       node: trusted,

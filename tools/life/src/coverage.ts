@@ -33,6 +33,8 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Kept files stay valid": ["kept files", "witnesses"],
   "A forgotten `--app` opens nothing":
     "On real processes, the operator forgets it with each command that starts a node.",
+  "A served log keeps its time stamps, witnesses and backup":
+    "A life runs an application of its own. The command's test `log-life` draws the lives of a log.",
   "Members can open the ledger": ["backup"],
   "The client reports every doubt": "It is about faults during one call. The simulations of the client cause those.",
   "The client's retries execute a write once": "It is about faults during one call, too.",

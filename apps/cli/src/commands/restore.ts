@@ -116,10 +116,10 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   if (dryRun === true || preview === true) return;
   if (!isFolder) return runNode(io, await keepingGate(flags, service), async () => service);
   const { CERTIFICATES_FILE, restoreFolder } = await import("../ledger/restore-folder.js");
-  await restoreFolder(flags.dataDir, service, parts, services);
+  const wasServed = await restoreFolder(flags.dataDir, service, parts, services);
   const hasLater = service.plan.last.seqno < service.plan.backedUp.seqno || (to !== undefined && service.plan.damage);
   const done = [
-    `${flags.dataDir} is ready for \`open\`${hasLater ? ". Its old backup has later entries, so give it a new place for backups" : ""}`,
+    `${flags.dataDir} is ready for \`${wasServed ? `sealane start --app ${LOG_APP}` : "open"}\`${hasLater ? ". Its old backup has later entries, so give it a new place for backups" : ""}`,
     `give your auditors ${join(flags.dataDir, CERTIFICATES_FILE)}. It checks the reports from before and after the restore`,
     ...(parts === undefined
       ? ["put the keys member0.* back into the folder, so that it can make its recovery file"]

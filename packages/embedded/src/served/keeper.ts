@@ -18,7 +18,7 @@ import type { Home, KeptLog } from "../home.js";
 import { inTime } from "../in-time.js";
 import type { Plan, Served } from "./plan.js";
 import { AskedRounds, pieceOfLog } from "./questions.js";
-import { type Head, isPublishing, type Settings, settingsIn, storeSettings } from "./settings.js";
+import { type Head, hasSettings, isPublishing, type Settings, settingsIn, storeSettings } from "./settings.js";
 import { Steps } from "./steps.js";
 
 const LOOK_MS = 500;
@@ -49,6 +49,8 @@ export class Keeper {
   readonly #timer: NodeJS.Timeout;
   readonly #steps: Steps;
   #isStored: boolean;
+  /** The rows that this node has written. It may learn of their commit a moment later. */
+  #written: Head = {};
   #isEnding = false;
   #checkpoints: Lead<Checkpoints> | undefined;
   #backups: Lead<Backups> | undefined;
@@ -79,7 +81,9 @@ export class Keeper {
    * @returns undefined if this node does not know them yet.
    */
   async settings(): Promise<Settings | undefined> {
-    await this.#settle();
+    const isWritten = (head: Head): boolean =>
+      Object.entries(this.#written).every(([name, text]) => head[name] === text);
+    await this.#settle(isWritten);
     const head = this.#line.head;
     if (!this.#isStored || head === undefined || !isCurrent(this.#node.state())) return undefined;
     // The node runs all the same, and a step reports settings that it cannot read.
@@ -140,13 +144,13 @@ export class Keeper {
   }
 
   /** Looks again and again, for a moment at most, until the settings are stored and in effect. */
-  async #settle(): Promise<void> {
+  async #settle(holds = (_: Head): boolean => true): Promise<void> {
     for (const untilMs = performance.now() + SETTLE_MS_MAX; performance.now() < untilMs; await pause(SETTLE_PAUSE_MS)) {
       this.#look();
       const [head, { phase, role }] = [this.#line.head, this.#node.state()];
       if (head === undefined || phase !== "active" || this.#isEnding) return;
       const leads = this.#checkpoints !== undefined && this.#backups !== undefined;
-      if (this.#isStored && (leads || role !== "primary" || !hasSettings(head))) return;
+      if (this.#isStored && holds(head) && (leads || role !== "primary" || !hasSettings(head))) return;
     }
   }
 
@@ -154,7 +158,7 @@ export class Keeper {
     const { dataDir, noted, wishes } = this.#plan;
     // Strangers could ask such a service for one time stamp after the other.
     if (!servesLog(this.#node)) throw new Error("its service does not run the application sealane/log");
-    await storeSettings(dataDir, this.#ask, noted, wishes);
+    this.#written = await storeSettings(dataDir, this.#ask, noted, wishes);
     await Promise.all([forgetSettings(dataDir, "checkpoints"), forgetSettings(dataDir, "backup")]);
     this.#isStored = true;
   }
@@ -243,10 +247,6 @@ export class Keeper {
     const work = this.#checkpoints?.work;
     return this.#rounds.answer(question.id, async () => work?.round(true));
   }
-}
-
-function hasSettings(head: Head): boolean {
-  return (head["settings/checkpoints"] ?? head["settings/backup"]) !== undefined;
 }
 
 function isAlone({ nodes }: NodeState): boolean {

@@ -7,7 +7,13 @@ import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { NODE_FILES } from "@sealane/node/embedded/internal";
 import { FolderBackup } from "@sealane/operate/folder-backup/internal";
-import { newLogKey, notedSettings, readAuthorities } from "@sealane/operate/in-folder/internal";
+import {
+  type AskNode,
+  newLogKey,
+  notedSettings,
+  noteSettings,
+  readAuthorities,
+} from "@sealane/operate/in-folder/internal";
 import type { FileStore } from "@sealane/operate/store";
 import { parsePolicy } from "@sealane/verify/parts";
 import { errorMessage } from "@sealane/wire";
@@ -15,7 +21,7 @@ import { Backups } from "../backups.js";
 import { FolderError } from "../errors.js";
 import type { Home } from "../home.js";
 import { inTime } from "../in-time.js";
-import { type Settings, type Wishes, withWishes } from "./settings.js";
+import { hasSettings, headOf, type Settings, type Wishes, withWishes } from "./settings.js";
 
 const TIMEOUT_MS = 30_000;
 
@@ -64,7 +70,14 @@ export async function planKeeper(options: PlanOptions): Promise<Plan> {
   return { ...plan, archive: await options.openStore(archive).catch(() => undefined) };
 }
 
-/** Release 0.5.0 and a restore leave no notes of the settings. */
+/** Tells the first start of a restored folder that its ledger has the settings. @returns that. */
+export async function noteIfServed(folder: string, ask: AskNode): Promise<boolean> {
+  const wasServed = hasSettings(await headOf(ask));
+  if (wasServed) await noteSettings(folder, "served", { archive: undefined } satisfies Served);
+  return wasServed;
+}
+
+/** Release 0.5.0 and the restore of a folder leave no notes of the settings. */
 async function requireSettings({ dataDir }: PlanOptions, settings: Settings): Promise<void> {
   const refuse = (text: string): never => {
     throw new FolderError("not-embedded", text);

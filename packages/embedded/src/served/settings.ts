@@ -38,6 +38,10 @@ export function settingsIn(head: Head): Settings {
   return { checkpoints: read("checkpoints"), backup: read("backup") };
 }
 
+export function hasSettings(head: Head): boolean {
+  return (head["settings/checkpoints"] ?? head["settings/backup"]) !== undefined;
+}
+
 export function isPublishing({ timestamp = [], policy }: CheckpointSettings = {}): boolean {
   return timestamp.length > 0 || policy !== undefined;
 }
@@ -59,11 +63,12 @@ export function withWishes(settings: Settings, { timestamp, policy, origin, back
 }
 
 /**
- * Writes into the ledger what differs there. A new log gets its key in the same entry, so that no
- * two nodes ever make one each.
+ * Writes into the ledger what differs there. A new log gets its key in the same entry, so the
+ * ledger has it before any node signs with it.
  * @param noted - The settings of the folder's programs. They are newer than those in the ledger.
+ * @returns the rows that it has written.
  */
-export async function storeSettings(folder: string, ask: AskNode, noted: Settings, wishes: Wishes): Promise<void> {
+export async function storeSettings(folder: string, ask: AskNode, noted: Settings, wishes: Wishes): Promise<Head> {
   let head = await headOf(ask);
   if (noted.checkpoints !== undefined || head["settings/checkpoints"] === undefined) {
     // No node has run a round since the folder's last one, so the log here is the newest.
@@ -81,8 +86,13 @@ export async function storeSettings(folder: string, ask: AskNode, noted: Setting
   const lacksKey = head.key === undefined || (origin !== undefined && origin !== originOf(head.key));
   if (isPublishing(settings.checkpoints) && lacksKey) rows.push({ name: "key", text: newLogKey(origin) });
   if (rows.length > 0) await ask("POST /node/log", { body: rows });
+  return byName(rows);
 }
 
-async function headOf(ask: AskNode): Promise<Head> {
-  return Object.fromEntries((await pageAfter(ask, "")).map(({ name, text }) => [name, text]));
+export async function headOf(ask: AskNode): Promise<Head> {
+  return byName(await pageAfter(ask, ""));
+}
+
+function byName(rows: readonly { readonly name: string; readonly text: string }[]): Head {
+  return Object.fromEntries(rows.map(({ name, text }) => [name, text]));
 }

@@ -20,7 +20,7 @@ export type Sender =
   | "recorded"
   /** Anyone whom the application accepts. Its handlers decide. */
   | "user"
-  /** A program that has an embedded ledger open. If the node has ports, only a trusted node. */
+  /** A program that has an embedded ledger open. If the node has ports, only a keeper. */
   | "owner"
   /** A member of the consortium. The signature in the body proves it. */
   | "member"
@@ -98,7 +98,7 @@ export const SERVICE_ROUTES = {
   "GET /node/maps/:map/history": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   "GET /node/maps/:map/changes": { sender: "inspector", ways: ["client", "web"], cost: "files" },
   /** The key, the checkpoint and the time stamps of a folder's log, as its ledger keeps them. */
-  "GET /node/log": { sender: "owner", ways: ["client", "forwarded"], cost: "memory" },
+  "GET /node/log": { sender: "owner", ways: ["client"], cost: "memory" },
   "POST /node/log": { sender: "owner", ways: ["client", "forwarded"], cost: "memory" },
   /**
    * The log that the nodes publish, and their backup. The keeper of the primary answers. A round

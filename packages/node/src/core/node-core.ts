@@ -51,6 +51,7 @@ import { Dispatch } from "./requests/dispatch.js";
 import { Execution } from "./requests/execution.js";
 import { Forwarder } from "./requests/forwarder.js";
 import type { NodeParts } from "./requests/node-parts.js";
+import { OWNER_PROOF, ownerProof } from "./requests/owners.js";
 import { reads } from "./requests/reads.js";
 import type { Checkpoints } from "./state/checkpoints.js";
 import { Machine } from "./state/machine.js";
@@ -279,6 +280,11 @@ export class NodeCore {
   /** @internal What is committed of the log and of its settings, for the keeper of this node. */
   get keptHead(): KeptHead {
     return keptHead(this.#log.store.read("committed"));
+  }
+
+  /** @internal The headers with which this node's keeper may use the table of the log. */
+  get ownerHeaders(): Readonly<Record<string, string>> {
+    return { [OWNER_PROOF]: ownerProof(this.#parts, this.#parts.config.id) };
   }
 
   get vitals(): Vitals {

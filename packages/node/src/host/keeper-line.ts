@@ -25,7 +25,11 @@ export class KeeperLine {
     return host?.stopping.aborted === false ? unlessThrown(LostPageError, () => host.core.keptHead) : undefined;
   }
 
-  /** Sends a request with the rights of this node. @throws an error with the node's message. */
+  /**
+   * Sends a request with the rights of this node. It reads only this node's own state, because a
+   * thief of a node's key could pose as the primary.
+   * @throws an error with the node's message.
+   */
   async ask(
     endpoint: string,
     request: { readonly query?: Record<string, string>; readonly body?: unknown },
@@ -35,7 +39,9 @@ export class KeeperLine {
     const [method = "", path = ""] = endpoint.split(" ");
     const { status, body } = await host.handleRequest({
       method,
-      path: request.query === undefined ? path : `${path}?${new URLSearchParams(request.query)}`,
+      path:
+        method === "GET" ? `${path}?${new URLSearchParams({ ...request.query, consistency: "serializable" })}` : path,
+      headers: host.core.ownerHeaders,
       body: utf8(JSON.stringify(request.body) ?? ""),
       callerCertificate: host.keyring.certificate,
     });

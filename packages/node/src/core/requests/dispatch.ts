@@ -22,12 +22,12 @@ import {
 import type { Way } from "../../base/rights.js";
 import { hasDotSegment, nameOf, parseTarget, type Router } from "../../base/routing.js";
 import type { Feature, Listeners, Route, Waiting } from "../feature.js";
-import { nodeInfos } from "../state/tables.js";
 import type { Lane } from "./call-queue.js";
 import { CommitWaiters } from "./commit-waiters.js";
 import { inspectorCheck } from "./inspectors.js";
 import { type Fate, Intake } from "./intake.js";
 import type { NodeParts } from "./node-parts.js";
+import { requireOwner } from "./owners.js";
 import { refuseIgnored, routerOf } from "./routes.js";
 import type { SessionOutput } from "./sessions.js";
 import { Sessions } from "./sessions.js";
@@ -193,8 +193,7 @@ export class Dispatch implements Feature {
     const { route, input, path } = this.#route(request, from);
     const requireRight = (): void => {
       if (route.right.sender === "inspector") this.#requireInspector(route, input, path, nowMs);
-      if (route.right.sender === "owner" && config.isEmbedded !== true && !this.#isTrusted(input.node))
-        throw new RequestError("forbidden", "Only a node, or a program that has opened a folder, may ask this.");
+      if (route.right.sender === "owner") requireOwner(this.#parts, input);
     };
     requireRight();
     if (route.type === "read") refuseBody(input.body); // now, because a read that waits would keep it
@@ -218,10 +217,6 @@ export class Dispatch implements Feature {
       if (route.right.cost === "signature") this.#writeSigned(route, input, { answer, executed }, nowMs);
       else this.#writes.write(route, input, { answer, executed }, nowMs);
     }
-  }
-
-  #isTrusted(id: NodeId | undefined): boolean {
-    return id !== undefined && this.#parts.log.store.read("latest").map(nodeInfos).get(id)?.status === "Trusted";
   }
 
   /** The write waits with a copy of its body, because that of a call keeps the whole message. */
