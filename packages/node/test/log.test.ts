@@ -156,16 +156,28 @@ describe("a log with limited keys", () => {
     expect([keys.size, keys.has("refused")]).toEqual([4, false]);
   });
 
-  test("a watch ends when its key is revoked", async () => {
+  test("a question that waits does not outlive its key", async () => {
     const first = world();
     await addUser(first, "leaver", "read");
-    const from = first.node.state().lastSeqno + 1;
-    const watch = as("leaver")(`GET /changes?watch=true&from=${from}`);
-    await first.until(() => first.events.some((event) => event.type === "asked" && event.path === "/changes"));
+    // The ballot and its signature come first, so the question still waits when they commit.
+    const [from, seen] = [first.node.state().lastSeqno + 3, first.events.length];
+    const watch = as("leaver")(`GET /changes?from=${from}&to=${from}`);
+    await first.until(() => first.events.slice(seen).some(({ type }) => type === "asked"));
     await decide(first, { type: "remove-user", userId: "leaver" });
     await as("all")("POST /events", { value: "secret-value" });
-    const answer = await watch;
-    expect(answer.httpStatus === 401 || answer.transactions.length === 0).toBe(true);
+    expect(await watch).toMatchObject({ error: { code: "unauthenticated" } });
+  });
+
+  test("a watch does not outlive its key", async () => {
+    const first = world();
+    await addUser(first, "watcher", "read");
+    const { txId } = await as("all")("POST /events", { value: 1 });
+    const watch = clientOf("watcher").changes({ watch: true, from: Number(txId.split(".")[1]) });
+    await watch.next();
+    const next = watch.next().catch((error: unknown) => error);
+    await decide(first, { type: "remove-user", userId: "watcher" });
+    await as("all")("POST /events", { value: "secret-value" });
+    expect(await next).toMatchObject({ code: "unauthenticated" });
   });
 
   test("members cannot give a user an unknown role", async () => {
