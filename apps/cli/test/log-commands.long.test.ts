@@ -211,3 +211,11 @@ test("a log stays closed after a recovery and after a restore, also one to its t
   await ok("restore", at("backup"), "--key", at("recovery-key.pem"), "--data-dir", at("folder"));
   await expectClosed((await begin(["start", "--data-dir", at("folder"), ...listen()]).advice("join"))[2] ?? "");
 });
+
+test("a log that `found` has made starts as a log with its settings", async () => {
+  const at = await newDirectory();
+  const places = ["--hosts", `${HOST},${HOST},${HOST}`, "--node-port", "19000", "--api-port", "19100"];
+  await ok("found", at("log"), "--app", "sealane/log", "--members", "ada", ...places);
+  const node = begin(["start", "--data-dir", at("log/node0"), "--config", at("log/node0/settings.yaml")]);
+  await node.until("The service has 3 nodes");
+});

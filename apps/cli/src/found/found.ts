@@ -11,7 +11,7 @@ import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
 import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
-import { AUDIT_APP, guardedApp, readApp } from "../app.js";
+import { AUDIT_APP, guardedApp, LOG_APP, readApp } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import { newServiceOf } from "../commands/node-checks.js";
 import { apiKeyIn } from "../governance/users.js";
@@ -149,7 +149,9 @@ function settingsOf({ node, api }: PlannedNode, app: string | undefined): string
     "# of node and api, and keep these addresses as published-node and published-api.\n",
     line("node", formatAddress(node)),
     line("api", formatAddress(api)),
-    app === undefined ? "" : line("app", isThisMachine(api.host) && app !== AUDIT_APP ? resolve(app) : app),
+    app === undefined
+      ? ""
+      : line("app", isThisMachine(api.host) && app !== AUDIT_APP && app !== LOG_APP ? resolve(app) : app),
   ].join("");
 }
 
