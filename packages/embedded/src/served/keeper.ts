@@ -5,7 +5,7 @@
  */
 import { performance } from "node:perf_hooks";
 import { clearInterval, setInterval } from "node:timers";
-import type { RunningNode } from "@sealane/node";
+import { noteBackup, type RunningNode } from "@sealane/node";
 import { type KeeperLine, type KeeperQuestion, keeperLineOf, servesLog } from "@sealane/node/internal";
 import { FolderBackup } from "@sealane/operate/folder-backup/internal";
 import { type AskNode, followLog, forgetSettings, keepLog, noteSettings } from "@sealane/operate/in-folder/internal";
@@ -19,12 +19,13 @@ import { inTime } from "../in-time.js";
 import type { Plan, Served } from "./plan.js";
 import { AskedRounds, pieceOfLog } from "./questions.js";
 import { type Head, hasSettings, isPublishing, type Settings, settingsIn, storeSettings } from "./settings.js";
+import { fetchesPast, isAlone, isCurrent } from "./standing.js";
 import { Steps } from "./steps.js";
 
 const LOOK_MS = 500;
 /** An election may make the first attempt fail. */
 const RETRIED_MS = 1_000;
-/** A new node first fetches older entries, and a new backup first has to be written. */
+/** A node may be catching up, and a new backup first has to be written. */
 const PATIENCE_MS = 60_000;
 /** How often a node that does not lead looks whether it can see the backup. */
 const SEE_EVERY_MS = 3_600_000;
@@ -32,6 +33,10 @@ const SETTLE_MS_MAX = 2_000;
 const SETTLE_PAUSE_MS = 10;
 /** A container has ten seconds to stop, for the last round, the handover and the last copy. */
 const STOP_MS_MAX = 4_000;
+/** No other node can finish the backup of the only one. */
+const LAST_COPY_MS_MAX = 25_000;
+/** How often the primary checks a backup that has nothing to copy. */
+const CONFIRM_EVERY_MS = 600_000;
 
 /** What runs while this node leads, and the row of settings with which it has begun. */
 interface Lead<Work> {
@@ -59,6 +64,7 @@ export class Keeper {
   /** The rows that this node's copy of the log has reached. */
   #followed: string | undefined;
   #served: string | undefined;
+  #confirmedMs = performance.now();
   #seenBackup: { readonly place: string; readonly atMs: number } | undefined;
 
   /** @throws {TypeError} for the node of another copy of Sealane. */
@@ -97,12 +103,11 @@ export class Keeper {
     await this.#settle();
     this.#isEnding = true;
     const [checkpoints, backups] = [this.#checkpoints?.work, this.#backups?.work];
-    const late = () => new Error(`the last checkpoint was not finished in ${STOP_MS_MAX} ms`);
+    const late = (what: string) => () => new Error(`the last ${what} was not finished in ${STOP_MS_MAX} ms`);
+    const work = [checkpoints && inTime(checkpoints.close(), STOP_MS_MAX, late("checkpoint"))];
     // The only node copies its last writes when it takes no further ones.
-    const work = [
-      checkpoints && inTime(checkpoints.close(), STOP_MS_MAX, late),
-      isAlone(this.#node.state()) ? undefined : backups?.close(),
-    ];
+    if (backups !== undefined && !isAlone(this.#node.state()))
+      work.push(inTime(backups.close(), STOP_MS_MAX, late("copy to the backup")));
     for (const each of await Promise.allSettled(work))
       if (each.status === "rejected") this.#plan.warn(errorMessage(each.reason));
   }
@@ -138,7 +143,8 @@ export class Keeper {
       steps.run("get time stamps or ask witnesses", () => this.#leadCheckpoints(head));
       steps.run("make backups", () => this.#leadBackups(head));
     } else {
-      steps.run("keep its copy of the log current", () => this.#withLog(() => this.#follow()), PATIENCE_MS);
+      if (!fetchesPast(this.#node))
+        steps.run("keep its copy of the log current", () => this.#withLog(() => this.#follow()), PATIENCE_MS);
       steps.run("take over the backup after a failover", () => this.#seeBackup(head), PATIENCE_MS);
     }
   }
@@ -184,14 +190,22 @@ export class Keeper {
 
   async #leadBackups(head: Head): Promise<void> {
     const row = head["settings/backup"];
-    if (this.#backups !== undefined && this.#backups.row === row) return;
+    if (this.#backups !== undefined && this.#backups.row === row) return this.#confirmBackup(this.#backups.work);
     this.#backups?.work?.stop();
     this.#backups = undefined;
     const place = settingsIn(head).backup?.place;
     const store = place === undefined ? undefined : await this.#plan.openStore(place);
     if (!this.#mayLead) return;
-    this.#backups = { row, work: store && new Backups(this.#home, store, STOP_MS_MAX, false) };
+    this.#backups = { row, work: store && new Backups(this.#home, store, LAST_COPY_MS_MAX, false) };
     this.#backups.work?.start();
+  }
+
+  /** Otherwise the metrics of an idle service would say that its backup has stopped. */
+  async #confirmBackup(backups: Backups | undefined): Promise<void> {
+    if (backups === undefined || performance.now() - this.#confirmedMs < CONFIRM_EVERY_MS) return;
+    this.#confirmedMs = performance.now();
+    const { txId, ...status } = await backups.status();
+    if (status.isCurrent && txId !== undefined) await noteBackup(this.#plan.dataDir, parseTxId(txId).seqno);
   }
 
   get #mayLead(): boolean {
@@ -247,13 +261,4 @@ export class Keeper {
     const work = this.#checkpoints?.work;
     return this.#rounds.answer(question.id, async () => work?.round(true));
   }
-}
-
-function isAlone({ nodes }: NodeState): boolean {
-  return nodes.filter(({ status }) => status === "trusted").length === 1;
-}
-
-/** Only then does its committed state have all that earlier primaries have written. */
-function isCurrent({ committed, view }: NodeState): boolean {
-  return parseTxId(committed).view === view;
 }
