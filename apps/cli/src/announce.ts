@@ -5,11 +5,14 @@ import { join, resolve } from "node:path";
 import type { Settings } from "@sealane/embedded/internal";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RunningNode } from "@sealane/node";
+import { servesLog } from "@sealane/node/internal";
 import { AWAITS_REPAIR, awaitsRepair, isSetting, repairAdvice } from "@sealane/wire/internal";
 import { moduleOf } from "./app.js";
 import type { NodeFlags } from "./commands/node-checks.js";
 import type { Io } from "./io.js";
+import { keptFacts, keptRows } from "./served-log/kept-rows.js";
 import { memberFlags } from "./served-log/member-flags.js";
+import { growthLines, keyLines, logFacts } from "./served-log/next-steps.js";
 import { shell } from "./shell.js";
 
 interface Beginning extends Readonly<Record<"resumed" | "isFirst" | "isRecovery" | "hadSetting", boolean>> {
@@ -27,10 +30,7 @@ export async function announce(
 ): Promise<void> {
   const dataDir = resolve(flags.dataDir);
   const serviceCertificate = join(dataDir, NODE_FILES.service);
-  const { servesLog } = await import("@sealane/node/internal");
-  const { growthLines, keyLines, logFacts } = await import("./served-log/next-steps.js");
   const log = servesLog(node) ? logFacts(node, dataDir) : undefined;
-  const { keptFacts, keptRows } = await import("./served-log/kept-rows.js");
   const kept = log && settings && keptFacts(settings);
   const memberKey = [NODE_FILES.memberKey, NODE_FILES.recoveryKey].map((name) => join(dataDir, name)).find(existsSync);
   const { phase } = node.state();

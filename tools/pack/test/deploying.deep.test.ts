@@ -85,7 +85,7 @@ test.runIf(process.platform === "linux")(
     const values = {};
     const filled = (line: string): string =>
       line.replace(/db(\d)\.example\.com/g, `${NETWORK}.3$1`).replace(/FINGERPRINT|NODE\d_ID/g, (name) => values[name]);
-    const setting = async (file = "ledger/setting.txt") => (await readFile(at(file), "utf8")).trim();
+    const setting = async () => (await readFile(at("ledger/setting.txt"), "utf8")).trim();
 
     const inFolder = await web({ LEDGER: at("ledger"), TIMESTAMP_URL: authority.url });
     await inFolder.approve("folder");
@@ -139,12 +139,12 @@ test.runIf(process.platform === "linux")(
     expect(verdict).toMatch(new RegExp(`complete: events 1 to ${sent.length}, without a gap.*with time stamps`));
     expect(verdict.match(/(?<="invoice": ?")[\w-]+/g).sort()).toEqual(sent.sort());
 
-    const limited = `import { connect } from "sealane";
-    const ledger = connect(process.env.AUDIT_LOG);
+    const limited = `import { readFileSync } from "node:fs";
+    import { connect } from "sealane";
+    const ledger = connect(readFileSync("billing.setting.txt", "utf8"));
     console.log((await ledger.log("acme").append(1)).key, await ledger.append(1).catch(({ code }) => code));`;
     await writeFile(at("billing.mjs"), limited);
-    const env = { ...project.env, AUDIT_LOG: await setting("billing.setting.txt") };
-    expect(await sh("node billing.mjs", { ...project, env })).toBe("acme/0000000001 forbidden\n");
+    expect(await sh("node billing.mjs", project)).toBe("acme/0000000001 forbidden\n");
     expect(existsSync(at("ledger/member0.private.pem"))).toBe(false);
     expect(printed + (await served.end("SIGTERM"))).not.toContain(/\/\/(\w+)@/.exec(AUDIT_LOG)[1]);
   },

@@ -7,8 +7,9 @@ import type { Io } from "../io.js";
 import { addCommand } from "./command.js";
 import { joinNode } from "./join.js";
 import { curveOption, type FoundingFlags, hostInput, newServiceOf } from "./node-checks.js";
+import { addNodeOptions } from "./node-options.js";
 import { restoreNode } from "./restore.js";
-import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
+import { type NodeFlags, runNode } from "./run-node.js";
 
 /** The host puts a backup into this folder of the data directory, so that it chooses no path. */
 const BACKUP = "backup";
@@ -22,7 +23,7 @@ export function addBoot(program: Command, io: Io): void {
     example: "boot --attestation snp --data-dir /data --app /app/app.js",
   });
   for (const option of addNodeOptions(new Command()).addOption(curveOption()).options) {
-    if (Reflect.get(CHOOSERS, option.name()) === "host") continue;
+    if (["host", "nobody"].includes(Reflect.get(CHOOSERS, option.name()))) continue;
     command.addOption(option.name() === "attestation" ? option.makeOptionMandatory() : option);
   }
   command.action(async (image: NodeFlags & Pick<FoundingFlags, "curve">) => {

@@ -10,7 +10,8 @@ import { sentenceOf } from "../sentence.js";
 import { urlOrSetting } from "../served-log/url-option.js";
 import { addCommand } from "./command.js";
 import { inputOf } from "./node-checks.js";
-import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
+import { addNodeOptions } from "./node-options.js";
+import { type NodeFlags, runNode } from "./run-node.js";
 
 interface JoinOptions extends NodeFlags {
   readonly url: string;

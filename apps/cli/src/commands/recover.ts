@@ -2,7 +2,8 @@
 import { type Command, Option } from "commander";
 import type { Io } from "../io.js";
 import { addCommand } from "./command.js";
-import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
+import { addNodeOptions } from "./node-options.js";
+import { type NodeFlags, runNode } from "./run-node.js";
 
 interface RecoverFlags extends NodeFlags {
   readonly dryRun?: boolean;

@@ -16,7 +16,8 @@ import type { Io } from "../io.js";
 import { txId } from "../values.js";
 import { hasKeeperFlags } from "./keeper-flags.js";
 import { inputOf } from "./node-checks.js";
-import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
+import { addNodeOptions } from "./node-options.js";
+import { type NodeFlags, runNode } from "./run-node.js";
 import { serviceCertOption } from "./service-options.js";
 
 const OF_A_NODE: readonly string[] = [NODE_FILES.node, NODE_FILES.keys, NODE_FILES.ledger, NODE_FILES.snapshots];

@@ -4,7 +4,8 @@ import type { Io } from "../io.js";
 import { paths, wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
 import { curveOption, type FoundingFlags, MEMBERS_MAX, newServiceOf } from "./node-checks.js";
-import { addNodeOptions, type NodeFlags, runNode } from "./run-node.js";
+import { addNodeOptions } from "./node-options.js";
+import { type NodeFlags, runNode } from "./run-node.js";
 
 export function addStart(program: Command, io: Io): void {
   const command = addCommand(program, "start", {

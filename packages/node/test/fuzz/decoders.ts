@@ -24,7 +24,7 @@ import * as wireBasics from "@sealane/wire";
 import { type NodeId, seqno, utf8, view } from "@sealane/wire";
 import * as wireApi from "@sealane/wire/api";
 import * as wireChannel from "@sealane/wire/channel";
-import { parseAppendAnswer, parseEventsPage, parseJoinerApp } from "@sealane/wire/internal";
+import { parseAppendAnswer, parseEventsPage, parseJoinerApp, parseSetting } from "@sealane/wire/internal";
 import * as wireMessages from "@sealane/wire/messages";
 import * as wireSession from "@sealane/wire/session";
 import type { LoneCore } from "../lone-core.js";
@@ -206,6 +206,7 @@ export function decoders(world: LoneCore): Target[] {
     text("parseTxId", [txId], wire.parseTxId),
     text("parsePosition", [txId, `${txId}-${ID.slice(0, 16)}`], wire.parsePosition),
     text("parseAddress", ["node.example:7001", "[::1]:7001"], wire.parseAddress),
+    text("parseSetting", [`sealane://${ID}@node.example:8001,[::1]:8001/${ID}`], parseSetting),
     text("fromHex", [ID], wire.fromHex),
     text("fromBase64", [wire.base64(some(90))], wire.fromBase64),
     bytes("fromUtf8", [utf8("Wega, Véga, 織女星")], wire.fromUtf8),
