@@ -6,7 +6,7 @@ import { malformed } from "./errors.js";
 /** The most URLs that a client accepts. */
 export const URLS_MAX = 64;
 
-/** Whether the first argument of `connect` is no object with options. An unset variable is none. */
+/** Whether the first argument of `connect` is meant as a setting. An unset variable counts too. */
 export function isGivenAsSetting(given: unknown): given is string | undefined {
   return typeof given !== "object" || given === null || typeof fieldsOf(given).href === "string";
 }

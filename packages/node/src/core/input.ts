@@ -48,7 +48,7 @@ export type Input =
   | { readonly type: "issuer-keys"; readonly issuer: string; readonly keys: IssuerKeys }
   /** A fetch has ended, and its keys were handed in. If it has failed, `problem` says why. */
   | { readonly type: "issuer-fetched"; readonly issuer: string; readonly problem?: string | undefined }
-  /** The answer to an `ask-keeper` output: JSON, or a sentence that says why there is none now. */
+  /** The answer to an `ask-keeper` output: JSON, or a sentence that says what has failed. */
   | { readonly type: "keeper-answered"; readonly id: number; readonly answer: object | string }
   /**
    * One node's answer to an `inquire` output: the `nodes` of its `GET /node/network`. `from` is the
