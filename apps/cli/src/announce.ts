@@ -2,22 +2,22 @@
 
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { Settings } from "@sealane/embedded/internal";
+import type { Kept } from "@sealane/embedded/internal";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RunningNode } from "@sealane/node";
-import { servesLog } from "@sealane/node/internal";
+import { servesLog, settingOf } from "@sealane/node/internal";
 import { AWAITS_REPAIR, awaitsRepair, isSetting, repairAdvice } from "@sealane/wire/internal";
 import { moduleOf } from "./app.js";
 import type { NodeFlags } from "./commands/node-checks.js";
 import type { Io } from "./io.js";
-import { keptFacts, keptRows } from "./served-log/kept-rows.js";
+import { keptRows } from "./served-log/kept-rows.js";
 import { memberFlags } from "./served-log/member-flags.js";
 import { growthLines, keyLines, logFacts } from "./served-log/next-steps.js";
 import { shell } from "./shell.js";
 
 interface Beginning extends Readonly<Record<"resumed" | "isFirst" | "isRecovery" | "hadSetting", boolean>> {
   /** Undefined if the node has no keeper, or does not know them yet. */
-  readonly settings: Settings | undefined;
+  readonly settings: Kept | undefined;
 }
 
 /** Prints the node's addresses and files, for a person or as one JSON line. */
@@ -31,7 +31,7 @@ export async function announce(
   const dataDir = resolve(flags.dataDir);
   const serviceCertificate = join(dataDir, NODE_FILES.service);
   const log = servesLog(node) ? logFacts(node, dataDir) : undefined;
-  const kept = log && settings && keptFacts(settings);
+  const kept = log && settings;
   const memberKey = [NODE_FILES.memberKey, NODE_FILES.recoveryKey].map((name) => join(dataDir, name)).find(existsSync);
   const { phase } = node.state();
   const facts = {
@@ -62,6 +62,7 @@ export async function announce(
     ["data", dataDir],
     ["service certificate", serviceCertificate],
     ...(memberKey === undefined ? [] : [["member key", memberKey] satisfies [string, string]]),
+    ...(log === undefined ? [] : [["fingerprint", settingOf(node).fingerprint] satisfies [string, string]]),
     ...(kept === undefined ? [] : keptRows(kept)),
   ];
   for (const [label, text] of rows) await io.printLine(`${`${label}:`.padEnd(21)}${text}`);
@@ -69,7 +70,13 @@ export async function announce(
     // The other nodes never had the first key, so only a node that is alone says how to get one.
     const isAlone = node.state().nodes.length === 1;
     const ofKey = isAlone || log.settingFile !== null ? await keyLines(log, io.stdoutIsTerminal && !hadSetting) : [];
-    for (const line of ["", ...ofKey, ...growthLines(node, flags.dataDir)]) await io.printLine(line);
+    for (const line of [
+      "",
+      ...(isFirst ? [`${dataDir} had no ledger, so this is a new log.`] : []),
+      ...ofKey,
+      ...growthLines(node, flags.dataDir),
+    ])
+      await io.printLine(line);
   } else if (isFirst) {
     await io.printLine("");
     await io.printLine("The node runs until you press Ctrl-C. Try it in another terminal:");

@@ -8,7 +8,7 @@ import { timestampAuthority } from "@sealane/verify/timestamps";
 import { expect, onTestFinished, test } from "vitest";
 import { startAuthority } from "../../../packages/embedded/test/authority.js";
 import { all, warnings } from "../../../packages/embedded/test/support.js";
-import { sealane } from "./command.js";
+import { finished, launch, sealane } from "./command.js";
 import { listening, newLog, PATIENTLY } from "./served-log.js";
 import { ok } from "./service.js";
 
@@ -125,12 +125,14 @@ test("a report fails while the authority does, and never goes without in silence
   await expect.poll(node.stderr, PATIENTLY).toMatch(why);
   expect(tokensIn(await textOf(ledger.report({ checkpoints: false, record: true })))).toEqual([]);
   expect((await check((await ledger.proof(key)).proof)).result).not.toBe("proven");
+  const env = { SEALANE_URL: await setting() };
+  const exported = await sealane(["proof", "export", "--from", "2020-01-01", "--out", at("lacking")], { env });
+  expect(exported).toMatchObject({ code: 1, stdout: "", stderr: expect.stringMatching(why) });
   authority.answer = authority.reply;
   expect(await check(await textOf(ledger.report()))).toMatchObject({ result: "proven" });
   await expect(ledger.backupStatus()).rejects.toThrow(TypeError);
 
   // The commands need only the setting for that.
-  const env = { SEALANE_URL: await setting() };
   for (const [name, ...args] of [["export", "--from", "2020-01-01"], ["get", key], ["state"]]) {
     await ledger.append(name);
     const made = await sealane(["proof", name, ...args, "--out", at(name)], { env });
@@ -171,8 +173,18 @@ test("a new log takes its settings from flags, and a later start changes one of 
   for (const { dataDir } of nodes)
     await expect.poll(() => readFile(`${dataDir}/log/checkpoint`, "utf8"), PATIENTLY).toMatch(/^example.com\/new\n/);
 
+  for (const node of nodes)
+    await expect.poll(node.stderr, PATIENTLY).toMatch(/changed the service's backup from .*second/);
+
+  // The first node still has its old flag, which must not move the backup back.
+  await nodes[0].stop();
+  const again = await serve("--timestamp-url", authority.url, "--backup-to", at("backup"));
+  await expect.poll(again.stderr, PATIENTLY).toMatch(/has changed its backup to .*second since this node first asked/);
+  expect((await ledger.backupStatus()).error).toBeUndefined();
+  expect(nodes[1].stderr().match(/changed the service's backup/g)).toHaveLength(1);
+
   // The log of a node is only a copy.
-  await rm(at("ledger/log"), { recursive: true });
+  for (const { dataDir } of nodes) await rm(`${dataDir}/log`, { recursive: true, force: true });
   expect(await check(await textOf(ledger.report()))).toMatchObject({ result: "proven" });
   for (const path of ["../node.private.json", "timestamps/../../publisher/log.private.key", "/etc/passwd", "tile/.."])
     await expect(ledger.call("GET /node/checkpoints/file", { query: { path } })).rejects.toMatchObject({
@@ -215,4 +227,44 @@ test("a start that would end time stamps or a backup, or fork that backup, is re
   await rm(at("backup"), { recursive: true });
   await writeFile(at("backup"), "");
   expect(await node.stop()).toMatchObject({ code: 1, stderr: expect.stringMatching(/the backup in .* may lack them/) });
+});
+
+test("a primary that does not find the backup begins no second one, and says so", LONG, async () => {
+  const { at, serve, addNode, restart, nodes, setting, connect } = await newLog();
+  await serve("--backup-to", at("backup"));
+  let ledger = await connect();
+  await ledger.append(1);
+  await expect.poll(() => ledger.backupStatus(), PATIENTLY).toMatchObject({ isCurrent: true });
+  await addNode();
+  await addNode();
+  const status = async () => sealane(["status"], { env: { SEALANE_URL: await setting() } });
+  expect((await status()).stdout).toMatch(/^backup: +up to \d/m);
+
+  // For the other machines, that disk was never mounted.
+  await Promise.all(nodes.map(({ stop }) => stop("SIGKILL")));
+  await rename(at("backup"), at("unmounted"));
+  await Promise.all([restart(1), restart(2)]);
+  ledger = await connect();
+  await ledger.append(2);
+  const why = /does not find the service's backup/;
+  expect(await ledger.backupStatus()).toMatchObject({ isCurrent: false, error: expect.stringMatching(why) });
+  expect(await status()).toMatchObject({ code: 1, stdout: expect.stringMatching(/Its backup fails/) });
+  for (const node of nodes.slice(1)) await expect.poll(node.stderr, PATIENTLY).toMatch(why);
+  expect(existsSync(at("backup"))).toBe(false);
+
+  await rename(at("unmounted"), at("backup"));
+  await expect.poll(() => ledger.backupStatus(), PATIENTLY).toMatchObject({ isCurrent: true, error: undefined });
+});
+
+test("a revoked key does not come back with the name of its user", LONG, async () => {
+  const { at, serve, asOwner } = await newLog();
+  await serve();
+  const owner = await asOwner();
+  const user = (...args) => finished(launch(["user", ...args, ...owner], {}, ["env", "-C", at(".")]));
+  expect((await user("add", "billing", "--role", "apend")).code).toBe(1);
+  expect(existsSync(at("billing.setting.txt"))).toBe(false);
+  expect((await user("add", "billing", "--role", "append")).stdout).toContain("It is limited to append.");
+  expect((await user("add", "billing")).stdout).toContain("it can do everything");
+  expect((await user("remove", "billing")).code).toBe(0);
+  expect(await user("add", "billing")).toMatchObject({ code: 1, stderr: expect.stringContaining("remove that file") });
 });

@@ -1,6 +1,7 @@
 /** Entry point `@sealane/node/internal`, for sibling packages. It is not promised. */
 
 export { logApp } from "./app/log/log-app.js";
+export { unknownRoleText } from "./app/log/roles.js";
 export type { KeeperQuestion } from "./core/features/keeper/keeper.js";
 export type { ApiRequest } from "./host/api/api-server.js";
 export { backupSourceIn, noteBackupIn } from "./host/directory/backup-source.js";

@@ -59,13 +59,15 @@ export async function wishesOf(flags: Flags): Promise<Wishes> {
   const urls = timestamp?.join() === NONE ? [] : timestamp;
   if (urls?.some((url) => !URL.canParse(url) || !/^https?:/.test(url)))
     throw usageError("--timestamp-url takes an http or https address, or none alone");
-  if (backup?.trim() === "") throw usageError("--backup-to is empty. Give a place, or none");
+  // A word such as "off" must not become a directory.
+  if (backup !== undefined && backup !== NONE && !/[/\\]/.test(backup))
+    throw usageError("--backup-to takes a path such as ./backup, s3://BUCKET/PREFIX, or none");
   const { readPolicyText } = await import("../witness/policy-file.js");
   return {
     timestamp: urls,
     policy: policy === NONE ? null : policy && (await readPolicyText(policy)),
     origin,
-    backup: backup === NONE ? null : backup && (backup.includes("://") ? backup : resolve(backup)),
+    backup: backup === NONE ? null : backup && (/^[a-z][a-z0-9]+:/i.test(backup) ? backup : resolve(backup)),
   };
 }
 

@@ -27,6 +27,7 @@ import type { Io } from "../io.js";
 import type { Lateness } from "../late-nodes.js";
 import { askLedgerTime, warnOfLedgerTime } from "../ledger-time.js";
 import { askPast, holdingText, lacksOldestEntries, lastRepairText, pastText } from "../past.js";
+import { backupOf, backupText, type KeptBackup } from "../served-log/kept-backup.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
@@ -39,7 +40,7 @@ export function addStatus(program: Command, io: Io): void {
     summary: "show whether the service works, and its nodes",
     description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-      "nodes that ask to join. The exit code is 1 if the service cannot commit, if it has no node to spare that keeps up and can lead, if a node has a damaged file or may have lost entries, or if no node has the oldest entries.",
+      "nodes that ask to join. The exit code is 1 if the service cannot commit, if it has no node to spare that keeps up and can lead, if a node has a damaged file or may have lost entries, if no node has the oldest entries, or if the backup of a served log fails.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
   }).option(
     "--json",
@@ -59,7 +60,8 @@ export function addStatus(program: Command, io: Io): void {
       const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
       const past = await askPast(client, service, node);
       const lateness = await askLateness(client, service, node, past);
-      return { node, network, upgrade, past, lateness, time: await askLedgerTime(client), pem };
+      const backup = upgrade && options.dataDir === undefined ? await backupOf(client) : undefined;
+      return { node, network, upgrade, past, lateness, backup, time: await askLedgerTime(client), pem };
     });
     if (seen.network === undefined) {
       if (options.json === true) {
@@ -70,7 +72,7 @@ export function addStatus(program: Command, io: Io): void {
       await io.printLine(lineOf("damaged", `${seen.node.nodeId} cannot take part yet. ${repairAdvice(false)}`));
       throw new CliError(NOT_HEALTHY);
     }
-    const { node, network, upgrade, past, lateness, time, pem } = seen;
+    const { node, network, upgrade, past, lateness, backup, time, pem } = seen;
     const { endingCertificate, isCurrentService, NEW_SERVICE_KEY, serviceIdOf } = await import(
       "@sealane/console/wording"
     );
@@ -80,14 +82,15 @@ export function addStatus(program: Command, io: Io): void {
       io.warnLine("sealane: this ledger is embedded, so nothing listens at its addresses.");
     warnOfLedgerTime(io, time?.aheadMs);
     const fingerprint = serviceIdOf(network.serviceCertificate);
-    const ok = verdictOf(node, lateness, upgrade, past).isHealthy;
+    const ok = verdictOf(node, lateness, upgrade, past, backup).isHealthy;
     const { late } = lateness;
     // Programs poll the JSON while nodes are away, and take another exit code for no answer.
     if (options.json === true) {
-      await io.printLine(JSON.stringify({ ok, node, network, upgrade, past, late, time, fingerprint }));
+      await io.printLine(JSON.stringify({ ok, node, network, upgrade, past, late, time, fingerprint, backup }));
       return;
     }
-    for (const line of statusLines(node, network, upgrade, past, fingerprint, lateness)) await io.printLine(line);
+    for (const line of statusLines(node, network, upgrade, past, fingerprint, lateness, backup))
+      await io.printLine(line);
     if (!ok) throw new CliError(NOT_HEALTHY);
   });
 }
@@ -97,6 +100,7 @@ function verdictOf(
   { best, late }: Lateness,
   upgrade: UpgradeState | undefined,
   past: PastState | undefined,
+  backup: KeptBackup | undefined,
 ): Soundness {
   const soundness = soundnessOf(best, late, upgrade);
   if (upgrade?.application?.failure)
@@ -105,6 +109,7 @@ function verdictOf(
     ...(nodesWithGaps(node, past).length > 0 ? ["A node may have lost entries"] : []),
     ...(past?.nodes.some(({ holds }) => holds?.damaged) ? ["A node has a damaged file"] : []),
     ...(past !== undefined && lacksOldestEntries(past) ? ["No node that answers has the oldest entries"] : []),
+    ...(backup?.error === undefined ? [] : ["Its backup fails"]),
   ];
   const isHealthy = soundness.isHealthy && troubles.length === 0;
   return { ...soundness, isHealthy, reason: [soundness.reason, ...troubles].join(". ") };
@@ -138,8 +143,9 @@ export function statusLines(
   past?: PastState,
   fingerprint?: string,
   lateness: Lateness = { best: node, late: past?.late },
+  backup?: KeptBackup,
 ): string[] {
-  const { reason, missing } = verdictOf(node, lateness, upgrade, past);
+  const { reason, missing } = verdictOf(node, lateness, upgrade, past, backup);
   const holdingRows = (label: string, textOf: (holds: Holding) => string | undefined) =>
     (past?.nodes ?? []).map(({ id, holds }): Row => {
       const text = holds === null ? undefined : textOf(holds);
@@ -154,6 +160,7 @@ export function statusLines(
     ...unableToLead(upgrade).map((id) => rowOf("unfit", id, network)),
     ...holdingRows("damaged", (holds) => damageText(holds, past?.nodes.length === 1)),
     ...holdingRows("bad disk", (holds) => failingDiskText(holds, Date.now())),
+    ["backup", backup && backupText(backup)],
     ["node", node.nodeId],
     ["phase", node.phase],
     ["role", `${node.role} in view ${node.view}`],

@@ -65,7 +65,7 @@ export function addUser(program: Command, io: Io): void {
     return {
       async action(client) {
         const { settingsFor } = await import("../served-log/user-setting.js");
-        const user = { id, files: apiKey, made, hasProof: credentials.length > 0 };
+        const user = { id, roles, files: apiKey, made, hasProof: credentials.length > 0 };
         const own = options.dataDir === undefined ? await settingsFor(client, user, io.stdoutIsTerminal) : undefined;
         notes = own?.notes ?? [];
         return {

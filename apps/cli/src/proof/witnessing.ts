@@ -125,6 +125,8 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
     const plain = content();
     return typeof plain === "string" || plain instanceof Uint8Array ? [decodeText(plain)] : decodeTextStream(plain);
   }
+  if (typeof flags.checkpoints !== "string" && flags.checkpoints.hasAuthorities && !chosen.isStamped)
+    throw new CliError("the service has got no time stamp for the last entries");
   if (stamps.length > 0) warnOfLacks(io, chosen, flags);
   return (async function* () {
     for await (const part of addWitnesses(content(), log, note, stamps)) {

@@ -3,17 +3,20 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { type Client, ClientError } from "@sealane/client";
 import { writeAtomically } from "@sealane/ledger/files";
-import { fieldsOf } from "@sealane/wire";
+import { fieldsOf, safeText } from "@sealane/wire";
 import type { Credential } from "@sealane/wire/api";
 import { formatSetting, isSetting } from "@sealane/wire/internal";
 import { LOG_APP } from "../app.js";
-import { apiKeyIn, apiKeyText } from "../governance/users.js";
+import { CliError } from "../cli-error.js";
+import { apiKeyIn, apiKeyText, usersOf } from "../governance/users.js";
 import { idOf } from "../inputs.js";
+import { shell } from "../shell.js";
 
 const APPLICATION = "GET /node/maps/public%3Asealane.service.application";
 
 interface NewUser {
   readonly id: string;
+  readonly roles: readonly string[];
   /** The files of `--api-key`, and those of them that the command has made. */
   readonly files: readonly string[];
   readonly made: readonly string[];
@@ -28,17 +31,22 @@ interface NewUser {
  */
 export async function settingsFor(
   client: Pick<Client, "call" | "network">,
-  { id, files, made, hasProof }: NewUser,
+  { id, roles, files, made, hasProof }: NewUser,
   showsKeys: boolean,
 ): Promise<{ readonly notes: string[]; readonly credentials: Credential[] } | undefined> {
   if (!(await servesLog(client))) return undefined;
   const own = hasProof ? [] : [`${encodeURIComponent(id).replaceAll("*", "%2A")}.setting.txt`];
+  const unknown = (await import("@sealane/node/internal")).unknownRoleText(roles);
+  if (unknown !== undefined) throw new CliError(unknown);
+  for (const path of own.filter(existsSync)) await requireInUse(client, id, path);
   const fresh = [...made, ...own.filter((path) => !existsSync(path))];
   const credentials = await Promise.all(own.map(apiKeyIn));
   const { nodes, serviceCertificate } = await client.network();
   const addresses = nodes.filter(({ status }) => status === "trusted").map(({ apiAddress }) => apiAddress);
   const service = { addresses: addresses.sort(), fingerprint: idOf(serviceCertificate) };
-  const notes: string[] = [];
+  const notes = [
+    roles.length === 0 ? "It has no role, so it can do everything." : `It is limited to ${safeText(roles.join(", "))}.`,
+  ];
   for (const path of [...files, ...own]) {
     const setting = formatSetting({ key: await apiKeyText(path), ...service });
     const takesSetting = fresh.includes(path) || isSetting(await readFile(path, "utf8"));
@@ -53,6 +61,17 @@ export async function settingsFor(
     if (showsKeys) notes.push(`  ${setting}`);
   }
   return { notes, credentials };
+}
+
+/** The file may be that of a revoked key, which the vote would let in again. */
+async function requireInUse(client: Pick<Client, "call">, id: string, path: string): Promise<void> {
+  const own = JSON.stringify(await apiKeyIn(path));
+  for await (const entry of usersOf(client))
+    if (entry.id === id && entry.user.credentials.some(({ type, digest }) => JSON.stringify({ type, digest }) === own))
+      return;
+  throw new CliError(
+    `${path} has a key that this user does not have now. For a new key, remove that file. To use this key, add --api-key ${shell.word(path)}`,
+  );
 }
 
 async function servesLog(client: Pick<Client, "call">): Promise<boolean> {

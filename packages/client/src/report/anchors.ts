@@ -86,7 +86,9 @@ export async function* anchored(
     throwIfAborted(signal);
     if (cause instanceof ClientError) throw cause;
     const message = `the report lacks its time stamps or witnesses: ${errorMessage(cause).replace(/\.$/, "")}`;
-    const advice = "After a restore, begin a new log. Otherwise try again, or give `checkpoints: false`";
+    // The log of a ledger comes back with it, so only witnesses or another publisher can be ahead.
+    const mayBeAhead = policy !== undefined || forStamps !== undefined;
+    const advice = `${mayBeAhead ? "After a restore, begin a new log. Otherwise try" : "Try"} again, or give \`checkpoints: false\``;
     throw new ClientError("unreachable", `${message}. ${advice}`, { retryable: true, cause });
   };
   const anchor = async (left: number): Promise<Anchors | undefined> => {

@@ -5,45 +5,40 @@
  */
 import { performance } from "node:perf_hooks";
 import { clearInterval, setInterval } from "node:timers";
-import { noteBackup, type RunningNode } from "@sealane/node";
+import type { RunningNode } from "@sealane/node";
 import { type KeeperLine, type KeeperQuestion, keeperLineOf, servesLog } from "@sealane/node/internal";
-import { FolderBackup } from "@sealane/operate/folder-backup/internal";
 import { type AskNode, followLog, forgetSettings, keepLog, noteSettings } from "@sealane/operate/in-folder/internal";
 import { errorMessage, parseTxId } from "@sealane/wire";
 import { type NodeState, standingOf } from "@sealane/wire/api";
-import { Backups } from "../backups.js";
 import { Checkpoints } from "../checkpoints.js";
 import { pause } from "../clocks.js";
 import type { Home, KeptLog } from "../home.js";
 import { inTime } from "../in-time.js";
+import { differences, type Kept, keptIn } from "./kept.js";
 import type { Plan, Served } from "./plan.js";
 import { AskedRounds, pieceOfLog } from "./questions.js";
-import { type Head, hasSettings, isPublishing, type Settings, settingsIn, storeSettings } from "./settings.js";
+import { ServedBackup } from "./served-backup.js";
+import {
+  type Head,
+  hasSettings,
+  isPublishing,
+  SETTINGS_ROWS,
+  settingsIn,
+  storeSettings,
+  withWishes,
+} from "./settings.js";
 import { fetchesPast, isAlone, isCurrent } from "./standing.js";
 import { Steps } from "./steps.js";
 
 const LOOK_MS = 500;
 /** An election may make the first attempt fail. */
 const RETRIED_MS = 1_000;
-/** A node may be catching up, and a new backup first has to be written. */
+/** A node that is catching up may fail to copy the log for so long. */
 const PATIENCE_MS = 60_000;
-/** How often a node that does not lead looks whether it can see the backup. */
-const SEE_EVERY_MS = 3_600_000;
 const SETTLE_MS_MAX = 2_000;
 const SETTLE_PAUSE_MS = 10;
 /** A container has ten seconds to stop, for the last round, the handover and the last copy. */
 const STOP_MS_MAX = 4_000;
-/** No other node can finish the backup of the only one. */
-const LAST_COPY_MS_MAX = 25_000;
-/** How often the primary checks a backup that has nothing to copy. */
-const CONFIRM_EVERY_MS = 600_000;
-
-/** What runs while this node leads, and the row of settings with which it has begun. */
-interface Lead<Work> {
-  readonly row: string | undefined;
-  /** Undefined if the settings ask for none. */
-  readonly work: Work | undefined;
-}
 
 export class Keeper {
   readonly #plan: Plan;
@@ -53,19 +48,20 @@ export class Keeper {
   readonly #rounds = new AskedRounds();
   readonly #timer: NodeJS.Timeout;
   readonly #steps: Steps;
+  readonly #backup: ServedBackup;
   #isStored: boolean;
   /** The rows that this node has written. It may learn of their commit a moment later. */
   #written: Head = {};
   #isEnding = false;
-  #checkpoints: Lead<Checkpoints> | undefined;
-  #backups: Lead<Backups> | undefined;
+  /** Set while this node leads. `row` has the settings, which may ask for no work. */
+  #checkpoints: { readonly row: string | undefined; readonly work: Checkpoints | undefined } | undefined;
   /** Work on the log's files waits for this. */
   #logFree: Promise<unknown> = Promise.resolve();
   /** The rows that this node's copy of the log has reached. */
   #followed: string | undefined;
   #served: string | undefined;
-  #confirmedMs = performance.now();
-  #seenBackup: { readonly place: string; readonly atMs: number } | undefined;
+  /** The settings that this node has seen last. */
+  #seen: Head | undefined;
 
   /** @throws {TypeError} for the node of another copy of Sealane. */
   constructor(plan: Plan, node: RunningNode) {
@@ -77,6 +73,7 @@ export class Keeper {
     this.#isStored = given.every((each) => each === undefined);
     const withLog: Home["withLog"] = (work) => this.#withLog(work);
     this.#home = { folder: plan.dataDir, isNode: true, requireFiles: async () => {}, withLog, warn: plan.warn };
+    this.#backup = new ServedBackup(this.#home, plan.openStore, this.#ask);
     line.answer = (question) => this.#answer(question);
     this.#timer = setInterval(() => this.#look(), LOOK_MS).unref();
     this.#look();
@@ -86,7 +83,7 @@ export class Keeper {
    * Waits a moment for the settings to be committed. No client should learn of the service before.
    * @returns undefined if this node does not know them yet.
    */
-  async settings(): Promise<Settings | undefined> {
+  async settings(): Promise<Kept | undefined> {
     const isWritten = (head: Head): boolean =>
       Object.entries(this.#written).every(([name, text]) => head[name] === text);
     await this.#settle(isWritten);
@@ -94,7 +91,7 @@ export class Keeper {
     if (!this.#isStored || head === undefined || !isCurrent(this.#node.state())) return undefined;
     // The node runs all the same, and a step reports settings that it cannot read.
     return Promise.resolve(head)
-      .then(settingsIn)
+      .then(keptIn)
       .catch(() => undefined);
   }
 
@@ -102,12 +99,11 @@ export class Keeper {
   async finish(): Promise<void> {
     await this.#settle();
     this.#isEnding = true;
-    const [checkpoints, backups] = [this.#checkpoints?.work, this.#backups?.work];
+    const checkpoints = this.#checkpoints?.work;
     const late = (what: string) => () => new Error(`the last ${what} was not finished in ${STOP_MS_MAX} ms`);
     const work = [checkpoints && inTime(checkpoints.close(), STOP_MS_MAX, late("checkpoint"))];
     // The only node copies its last writes when it takes no further ones.
-    if (backups !== undefined && !isAlone(this.#node.state()))
-      work.push(inTime(backups.close(), STOP_MS_MAX, late("copy to the backup")));
+    if (!isAlone(this.#node.state())) work.push(inTime(this.#backup.close(), STOP_MS_MAX, late("copy to the backup")));
     for (const each of await Promise.allSettled(work))
       if (each.status === "rejected") this.#plan.warn(errorMessage(each.reason));
   }
@@ -120,7 +116,7 @@ export class Keeper {
     this.#isEnding = true;
     clearInterval(this.#timer);
     try {
-      if (isAlone(this.#node.state())) await this.#backups?.work?.close();
+      if (isAlone(this.#node.state())) await this.#backup.close();
     } finally {
       this.#stepDown();
     }
@@ -133,6 +129,8 @@ export class Keeper {
     if (state.role !== "primary") this.#stepDown();
     if (!standingOf(state).canCommit || !isCurrent(state)) return;
     const steps = this.#steps;
+    if (hasSettings(head))
+      steps.run("read the settings of time stamps and backups", async () => this.#tellChanges(head));
     if (!this.#isStored) {
       steps.run("store the settings of time stamps and backups", () => this.#store(), RETRIED_MS);
       return;
@@ -141,11 +139,11 @@ export class Keeper {
     steps.run("note the settings for its next start", () => this.#noteServed(head, state));
     if (state.role === "primary") {
       steps.run("get time stamps or ask witnesses", () => this.#leadCheckpoints(head));
-      steps.run("make backups", () => this.#leadBackups(head));
+      steps.run("make backups", () => this.#backup.lead(head, () => this.#mayLead));
     } else {
       if (!fetchesPast(this.#node))
         steps.run("keep its copy of the log current", () => this.#withLog(() => this.#follow()), PATIENCE_MS);
-      steps.run("take over the backup after a failover", () => this.#seeBackup(head), PATIENCE_MS);
+      steps.run("take over the backup after a failover", () => this.#backup.standBy(head));
     }
   }
 
@@ -155,9 +153,25 @@ export class Keeper {
       this.#look();
       const [head, { phase, role }] = [this.#line.head, this.#node.state()];
       if (head === undefined || phase !== "active" || this.#isEnding) return;
-      const leads = this.#checkpoints !== undefined && this.#backups !== undefined;
+      const leads = this.#checkpoints !== undefined && this.#backup.hasTakenOver;
       if (this.#isStored && holds(head) && (leads || role !== "primary" || !hasSettings(head))) return;
     }
+  }
+
+  /** Any node can change the settings, so each one tells its operator. */
+  #tellChanges(head: Head): void {
+    const seen = this.#seen;
+    if (seen !== undefined && SETTINGS_ROWS.every((name) => seen[name] === head[name])) return;
+    this.#seen = head;
+    for (const text of seen === undefined ? this.#outdatedWishes(head) : changesIn(seen, head)) this.#plan.warn(text);
+  }
+
+  #outdatedWishes(head: Head): string[] {
+    const wished = withWishes(settingsIn(head), this.#plan.repeated);
+    return differences(settingsIn(head), wished).map(
+      ({ what, from, to }) =>
+        `the service has changed its ${what} to ${from} since this node first asked for ${to}. Remove that flag. To ask again, start once without it`,
+    );
   }
 
   async #store(): Promise<void> {
@@ -171,7 +185,8 @@ export class Keeper {
 
   async #noteServed(head: Head, state: NodeState): Promise<void> {
     // With an archive, a node would not fetch the older entries, which its log needs.
-    const served: Served = { archive: isAlone(state) ? settingsIn(head).backup?.place : undefined };
+    const archive = isAlone(state) ? settingsIn(head).backup?.place : undefined;
+    const served: Served = { archive, wishes: { ...this.#plan.repeated, ...this.#plan.wishes } };
     if (this.#served === JSON.stringify(served)) return;
     await noteSettings(this.#plan.dataDir, "served", served);
     this.#served = JSON.stringify(served);
@@ -188,44 +203,14 @@ export class Keeper {
     work?.start();
   }
 
-  async #leadBackups(head: Head): Promise<void> {
-    const row = head["settings/backup"];
-    if (this.#backups !== undefined && this.#backups.row === row) return this.#confirmBackup(this.#backups.work);
-    this.#backups?.work?.stop();
-    this.#backups = undefined;
-    const place = settingsIn(head).backup?.place;
-    const store = place === undefined ? undefined : await this.#plan.openStore(place);
-    if (!this.#mayLead) return;
-    this.#backups = { row, work: store && new Backups(this.#home, store, LAST_COPY_MS_MAX, false) };
-    this.#backups.work?.start();
-  }
-
-  /** Otherwise the metrics of an idle service would say that its backup has stopped. */
-  async #confirmBackup(backups: Backups | undefined): Promise<void> {
-    if (backups === undefined || performance.now() - this.#confirmedMs < CONFIRM_EVERY_MS) return;
-    this.#confirmedMs = performance.now();
-    const { txId, ...status } = await backups.status();
-    if (status.isCurrent && txId !== undefined) await noteBackup(this.#plan.dataDir, parseTxId(txId).seqno);
-  }
-
   get #mayLead(): boolean {
     return !this.#isEnding && this.#node.state().role === "primary";
   }
 
   #stepDown(): void {
     this.#checkpoints?.work?.stop();
-    this.#backups?.work?.stop();
-    [this.#checkpoints, this.#backups] = [undefined, undefined];
-  }
-
-  /** The same path may be another disk on each machine. Then a failover begins a second backup. */
-  async #seeBackup(head: Head): Promise<void> {
-    const place = settingsIn(head).backup?.place;
-    const seen = this.#seenBackup;
-    if (place === undefined || (seen?.place === place && performance.now() - seen.atMs < SEE_EVERY_MS)) return;
-    const backup = new FolderBackup(this.#plan.dataDir, await this.#plan.openStore(place), () => {});
-    if (await backup.isEmpty()) throw new Error(`it finds no backup in ${place}. All nodes need the same place there`);
-    this.#seenBackup = { place, atMs: performance.now() };
+    this.#checkpoints = undefined;
+    this.#backup.stop();
   }
 
   readonly #ask: AskNode = (endpoint, request) => this.#line.ask(endpoint, request);
@@ -254,11 +239,17 @@ export class Keeper {
 
   async #answer(question: KeeperQuestion): Promise<object> {
     if (question.type === "file") return pieceOfLog(this.#plan.dataDir, question.path, question.offset);
-    const lead = () => (question.type === "backup" ? this.#backups : this.#checkpoints);
-    if (lead() === undefined) await this.#settle();
-    if (lead() === undefined) throw new Error("the primary has not taken this work over. Its output may say why");
-    if (question.type === "backup") return { status: await this.#backups?.work?.status() };
+    const leads = () => (question.type === "backup" ? this.#backup.hasTakenOver : this.#checkpoints !== undefined);
+    if (!leads()) await this.#settle();
+    if (!leads()) throw new Error("the primary has not taken this work over. Its output may say why");
+    if (question.type === "backup") return { status: await this.#backup.status() };
     const work = this.#checkpoints?.work;
     return this.#rounds.answer(question.id, async () => work?.round(true));
   }
+}
+
+function changesIn(before: Head, after: Head): string[] {
+  return differences(settingsIn(before), settingsIn(after)).map(
+    ({ what, from, to }) => `the flags of a node have changed the service's ${what} from ${from} to ${to}`,
+  );
 }

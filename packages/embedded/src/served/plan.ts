@@ -16,7 +16,7 @@ import {
 } from "@sealane/operate/in-folder/internal";
 import type { FileStore } from "@sealane/operate/store";
 import { parsePolicy } from "@sealane/verify/parts";
-import { errorMessage } from "@sealane/wire";
+import { errorMessage, fieldsOf } from "@sealane/wire";
 import { Backups } from "../backups.js";
 import { FolderError } from "../errors.js";
 import type { Home } from "../home.js";
@@ -37,6 +37,11 @@ export interface PlanOptions {
 
 export interface Plan extends PlanOptions {
   readonly noted: Settings;
+  /**
+   * What the node has asked for at its last start too. That is not among the `wishes`, or each
+   * restart would undo what the operator has changed at another node since.
+   */
+  readonly repeated: Wishes;
   /** The only node of a service repairs its files from the backup, as a folder does. */
   readonly archive: FileStore | undefined;
 }
@@ -44,12 +49,15 @@ export interface Plan extends PlanOptions {
 /** What a node leaves in its directory for its next start. */
 export interface Served {
   readonly archive: string | undefined;
+  readonly wishes?: Wishes;
 }
 
 /** @throws an error whose message says what to do. */
 export async function planKeeper(options: PlanOptions): Promise<Plan> {
-  const { holds, wishes } = options;
+  const { holds } = options;
   const dataDir = resolve(options.dataDir);
+  const served = await notedSettings<Served>(dataDir, "served");
+  const { wishes, repeated } = newAndRepeated(options.wishes, served?.wishes ?? {});
   readAuthorities(wishes.timestamp ?? []);
   if (typeof wishes.policy === "string") parsePolicy(wishes.policy);
   if (wishes.origin !== undefined) newLogKey(wishes.origin);
@@ -57,9 +65,8 @@ export async function planKeeper(options: PlanOptions): Promise<Plan> {
     checkpoints: await notedSettings(dataDir, "checkpoints"),
     backup: await notedSettings(dataDir, "backup"),
   };
-  const served = await notedSettings<Served>(dataDir, "served");
   const settings = withWishes(noted, wishes);
-  const plan = { ...options, dataDir, noted };
+  const plan = { ...options, dataDir, noted, wishes, repeated };
   if (holds === "folder" && served === undefined) await requireSettings(plan, settings);
   const place = settings.backup?.place;
   if (place !== undefined) await checkBackup(plan, place);
@@ -68,6 +75,15 @@ export async function planKeeper(options: PlanOptions): Promise<Plan> {
   if (!isAlone || archive === undefined) return { ...plan, archive: undefined };
   // The keeper reports a store that cannot be opened, and the node runs all the same.
   return { ...plan, archive: await options.openStore(archive).catch(() => undefined) };
+}
+
+function newAndRepeated(all: Wishes, before: Wishes): Pick<Plan, "wishes" | "repeated"> {
+  const given = Object.entries(all).filter(([, value]) => value !== undefined);
+  const isOld = ([name, value]: [string, unknown]) => JSON.stringify(fieldsOf(before)[name]) === JSON.stringify(value);
+  return {
+    wishes: Object.fromEntries(given.filter((each) => !isOld(each))),
+    repeated: Object.fromEntries(given.filter(isOld)),
+  };
 }
 
 /** Tells the first start of a restored folder that its ledger has the settings. @returns that. */

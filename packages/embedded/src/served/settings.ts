@@ -6,6 +6,7 @@ import { type AskNode, keepLog, newLogKey, originOf, pageAfter } from "@sealane/
 import type { CheckpointSettings } from "../checkpoints.js";
 
 const VERSION = 1;
+export const SETTINGS_ROWS = ["settings/checkpoints", "settings/backup"] as const;
 
 export interface Settings {
   readonly checkpoints?: CheckpointSettings | undefined;
@@ -39,7 +40,7 @@ export function settingsIn(head: Head): Settings {
 }
 
 export function hasSettings(head: Head): boolean {
-  return (head["settings/checkpoints"] ?? head["settings/backup"]) !== undefined;
+  return SETTINGS_ROWS.some((name) => head[name] !== undefined);
 }
 
 export function isPublishing({ timestamp = [], policy }: CheckpointSettings = {}): boolean {

@@ -7,7 +7,7 @@ import { randomBytes } from "node:crypto";
 import { mkdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { directoryStore, unlessMissing } from "@sealane/ledger/files";
-import { createSigner, formatSigner, parseSigner } from "@sealane/ledger/witness";
+import { createSigner, formatKey, formatSigner, parseSigner } from "@sealane/ledger/witness";
 import { parseCheckpoint } from "@sealane/verify/parts";
 import { errorCode, fromUtf8, utf8 } from "@sealane/wire";
 import { openPublisherWith } from "../publisher/publisher.js";
@@ -17,6 +17,10 @@ import { type AskNode, fetchTimestamps, logIn } from "./kept-log.js";
 /** @returns the text of `log.private.key`. @throws {WitnessError} if no log can have this name. */
 export function newLogKey(origin = `sealane/${randomBytes(8).toString("hex")}`): string {
   return `${formatSigner(createSigner("log", origin, new Uint8Array(randomBytes(32))))}\n`;
+}
+
+export function publicKeyOf(key: string): string {
+  return formatKey(parseSigner("log", key.trim()).key);
 }
 
 export function originOf(key: string): string {

@@ -8,7 +8,7 @@ import { logPlace } from "../store/log-place.js";
 import { type Hints, openPublisherWith, type Publisher, type PublisherOptionsWith } from "./publisher.js";
 
 export { type AskNode, bringLogBack, isLogKept, keepLog, pageAfter, quietSizes } from "../folder/kept-log.js";
-export { followLog, newLogKey, originOf } from "../folder/served-log.js";
+export { followLog, newLogKey, originOf, publicKeyOf } from "../folder/served-log.js";
 export { forgetSettings, notedSettings, noteSettings } from "../folder/settings-notes.js";
 export { readAuthorities } from "./authorities.js";
 

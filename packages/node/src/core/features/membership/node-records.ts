@@ -91,7 +91,9 @@ function assertIsFree(nodes: readonly NetworkNode[], id: NodeId, { nodeAddress, 
     if (other.id === id || !isTakingPart(other)) continue;
     const taken = [nodeAddress, apiAddress].find((own) => own === other.nodeAddress || own === other.apiAddress);
     if (taken === undefined) continue;
-    throw conflict(`Another node of this service uses ${taken}. Publish this node elsewhere.`);
+    throw conflict(
+      `Another node of this service uses ${taken}. Publish this node elsewhere. If the other one is gone for good, remove it first with "sealane remove".`,
+    );
   }
 }
 
