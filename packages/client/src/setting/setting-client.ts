@@ -1,5 +1,5 @@
 /** The client of a setting. It has all that the client of a folder has. */
-import { errorCode, fieldsOf } from "@sealane/wire";
+import { fieldsOf } from "@sealane/wire";
 import type { Setting } from "@sealane/wire/internal";
 import { type CallOptions, callOptionsOf } from "../call-options.js";
 import { TIMEOUT_MS_DEFAULT } from "../calls.js";
@@ -63,10 +63,7 @@ export class SettingClient extends NodeClient {
   }
 
   async backupStatus(): Promise<object> {
-    const answer = await this.call("GET /node/backup").catch((error: unknown) => {
-      if (errorCode(error) !== "not-found") throw error;
-    });
-    const { status } = fieldsOf(answer);
+    const { status } = fieldsOf(await this.call("GET /node/backup"));
     if (status === undefined)
       throw new TypeError("this service keeps no backup. Start one of its nodes with --backup-to");
     const { txId, isCurrent, error } = fieldsOf(status);

@@ -129,8 +129,8 @@ export function routes(world: LoneCore): Target[] {
     const good = body === undefined ? undefined : utf8(JSON.stringify(body));
     const send = (asked: string, sent: Uint8Array | undefined) => sendTo(world, method, asked, sent);
     const { status } = answerOf(world, method, `/${printable(utf8(path))}`, good);
-    // This service is not attested, so it has no quotes or rules. Nor has it an event or a keeper.
-    const isAbsent = /quotes|attestation|remedies|events\/own|checkpoints\/|backup/.test(route);
+    // This service is not attested, so it has no quotes and no rules. Nor has it an event yet.
+    const isAbsent = /quotes|attestation|remedies|events\/own/.test(route);
     if ((status === 404 && !isAbsent) || status === 405) throw new Error(`${route} is not reached: ${status}`);
     const byPath: Target = {
       ...{ name: `${route}: address`, form: "bytes", sender: "anybody", samples: [utf8(path)], share: 0.2 },

@@ -32,6 +32,13 @@ export interface AskKeeperOutput {
   readonly question: KeeperQuestion;
 }
 
+/** A service that keeps no log has no file and no round to wait for. */
+const WITHOUT_SETTINGS: Readonly<Record<KeeperQuestion["type"], object>> = {
+  file: { hasMore: false },
+  round: { isDone: true },
+  backup: {},
+};
+
 type Query = Readonly<Record<string, string>>;
 
 export function keeper({ config, outputs, log }: NodeParts<AskKeeperOutput>): Feature {
@@ -45,8 +52,10 @@ export function keeper({ config, outputs, log }: NodeParts<AskKeeperOutput>): Fe
       parameters,
       run({ query }, { answer }, nowMs) {
         const question = questionOf(query);
-        if (keptHead(log.store.read("latest"))[`settings/${setting}`] === undefined)
-          throw new RequestError("not-found", `The nodes of this service keep no ${setting}.`);
+        if (keptHead(log.store.read("latest"))[`settings/${setting}`] === undefined) {
+          answer(jsonAnswer(200, WITHOUT_SETTINGS[question.type]));
+          return;
+        }
         if (open.size >= QUESTIONS_MAX) throw overloaded("Too many requests wait for the log or the backup.");
         const id = open.add({ answer, deadlineMs: nowMs + config.timing.commitTimeoutMs });
         outputs.push({ type: "ask-keeper", id, question });
