@@ -8,7 +8,7 @@ import { json, map, type Reader, utf8Text } from "@sealane/kv";
 import { apiKey, changes, defineApp, RequestError, type Rule, read, role, write } from "@sealane/node/app";
 import { eventDigest, INDEX_MAP, indexKeys } from "@sealane/verify/internal";
 import { z } from "zod";
-import { indexBatch } from "./ledger-index.js";
+import { indexBatch } from "./ledger/ledger-index.js";
 import { BATCH_ERASED_MAX, BATCH_EVENTS_MAX, LAYER_CHARS_MAX, LOG_NAME } from "./limits.js";
 
 const Batch = z.strictObject({

@@ -16,14 +16,14 @@ import {
   rolesOf,
   wishesOf,
 } from "./options.js";
-import { isDryRun } from "./removal.js";
-import { declareRestore } from "./restore.js";
+import { isDryRun } from "./removing/removal.js";
+import { declareRestore } from "./restoring/restore.js";
 import { INSTALL } from "./sql/install.js";
 import { SCHEMA_VERSION } from "./sql/tables.js";
 import { TRIES } from "./sql/watching.js";
-import { tablesOf, withKinds } from "./status.js";
-import { oidOf, tableSql } from "./table-names.js";
-import { mend } from "./upkeep.js";
+import { tablesOf, withKinds } from "./tables/status.js";
+import { oidOf, tableSql } from "./tables/table-names.js";
+import { mend } from "./tables/upkeep.js";
 
 /** A log of release 0.4.0 can record and relay until its owner migrates it. */
 const VERSION_MIN = 2;

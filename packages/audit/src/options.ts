@@ -5,7 +5,7 @@ import type { Database } from "./database.js";
 import { misuse } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import type { Note } from "./log.js";
-import type { DryRun } from "./removal.js";
+import type { DryRun } from "./removing/removal.js";
 
 export interface Watched {
   /** The column that says whose data a row is, for `erase`. Null says that a row is nobody's. */

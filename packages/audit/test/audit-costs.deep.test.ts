@@ -1,6 +1,6 @@
 /** What `erase` and the release of a hold read in an ordinary shop, as its log grows. */
 import { expect, test } from "vitest";
-import { eventsSql } from "../src/search.js";
+import { eventsSql } from "../src/events/search.js";
 import { erased } from "./reports.js";
 import { useServer } from "./server.js";
 

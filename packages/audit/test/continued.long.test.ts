@@ -2,7 +2,7 @@
 import { connect } from "@sealane/client";
 import { describe, expect, test } from "vitest";
 import { openLog } from "../src/audit.js";
-import { check } from "../src/check.js";
+import { check } from "../src/checking/check.js";
 import { queryAlone } from "../src/database.js";
 import { apiKey } from "./log.js";
 import { useServer } from "./server.js";

@@ -7,7 +7,7 @@
 
 import fc from "fast-check";
 import { expect } from "vitest";
-import { KEEPABLE } from "../src/left.js";
+import { KEEPABLE } from "../src/inference/left.js";
 import { some, step, testLives } from "./lives.js";
 import { expectExactReleases } from "./released.js";
 import { ALL_EVENTS, expectExactIndex } from "./terms.js";

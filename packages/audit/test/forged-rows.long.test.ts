@@ -9,7 +9,7 @@ import { service, servicePem } from "../../ledger/test/fixture.js";
 import { checkExport, resigned, StampedLedger } from "../../ledger/test/stamped.js";
 import { coverWith, packed } from "../../receipt/test/forge.js";
 import { verifyInPython } from "../../verify/test/python.js";
-import { indexBatch } from "../src/ledger-index.js";
+import { indexBatch } from "../src/ledger/ledger-index.js";
 
 const [TAG, SEED, TABLE] = ["A".repeat(16), "07".repeat(32), "public.invoices"];
 /** Each is a batch of its own. A relay of 0.4.0 sends the first three. */

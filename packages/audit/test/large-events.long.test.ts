@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { queryAlone } from "../src/database.js";
-import { storedAt } from "../src/stored.js";
+import { storedAt } from "../src/events/stored.js";
 import { useServer } from "./server.js";
 
 const server = useServer();

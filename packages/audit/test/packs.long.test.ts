@@ -1,7 +1,7 @@
 /** Expired events leave the table `events`, and each reader still finds them. */
 import { expect, test } from "vitest";
 import { queryAlone } from "../src/database.js";
-import { storedFrom } from "../src/stored.js";
+import { storedFrom } from "../src/events/stored.js";
 import { useServer } from "./server.js";
 import { expectExactIndex, listOf } from "./terms.js";
 

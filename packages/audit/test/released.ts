@@ -1,12 +1,12 @@
 /** The slow reference for what the release of a hold reports. It judges each event of the log. */
 import { expect } from "vitest";
-import { factsSql, HAS_CONTENT, oldColumnsOf } from "../src/claims.js";
 import { queryAlone } from "../src/database.js";
-import { readCover, readHolds } from "../src/holds.js";
-import { readKinds } from "../src/kinds.js";
-import { Tally } from "../src/removal.js";
-import { search } from "../src/search.js";
-import { numberedIn } from "../src/stored.js";
+import { search } from "../src/events/search.js";
+import { numberedIn } from "../src/events/stored.js";
+import { factsSql, HAS_CONTENT, oldColumnsOf } from "../src/inference/claims.js";
+import { readKinds } from "../src/inference/kinds.js";
+import { readCover, readHolds } from "../src/inference/person-holds.js";
+import { Tally } from "../src/removing/removal.js";
 
 export async function expectExactReleases({ owner }, audit): Promise<void> {
   const query = queryAlone(owner, 60_000);
