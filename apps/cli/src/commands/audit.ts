@@ -143,7 +143,7 @@ export function addAudit(program: Command, io: Io): void {
     )
     .option("--keep <reason>", "leave the events that it names for this reason; may be repeated", collect(keepable))
     .option("--dry-run", "show what it would erase and leave in each table, and erase nothing")
-    .action(onDemand(io, async () => (await remove()).erasePerson));
+    .action(onDemand(io, async () => (await import("../audit/erase-person.js")).erasePerson));
 
   withNote(
     add(
