@@ -1,4 +1,4 @@
-/** Finds what is left of a person under earlier and later keys (docs/spec/audit-log.md §5). */
+/** Finds what is left of a person under earlier and later keys. */
 
 import type { Found } from "../events/stored.js";
 import { type Claim, type Facts, hasPassed } from "./claims.js";

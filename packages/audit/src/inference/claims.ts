@@ -1,6 +1,6 @@
 /**
- * Says how an event names a value (docs/spec/audit-log.md §5). An event has the person that its
- * trigger recorded, and its rows. The rows also show who that is by the settings of today.
+ * Says how an event names a value. An event has the person that its trigger recorded, and its rows.
+ * The rows also show who that is by the settings of today.
  */
 
 import { DEPTH } from "@sealane/receipt/audit";

@@ -1,6 +1,6 @@
 /**
- * Decides which columns name the same persons (docs/spec/audit-log.md §5). Only the catalog and the
- * user can say so. A column of which neither has spoken is a kind of its own, and that is a guess.
+ * Decides which columns name the same persons. Only the catalog and the user can say so. A column
+ * of which neither has spoken is a kind of its own, and that is a guess.
  */
 import type { Query } from "../database.js";
 import {

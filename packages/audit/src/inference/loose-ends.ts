@@ -1,6 +1,6 @@
 /**
- * Finds the _loose ends_ of a tag, at which a row has got or lost it without a trigger
- * (docs/spec/audit-log.md §5). The row may continue at a loose end of another tag.
+ * Finds the _loose ends_ of a tag, at which a row has got or lost it without a trigger. The row may
+ * continue at a loose end of another tag.
  */
 import type { Direction, RowEvent } from "./tag-events.js";
 import type { Rebuild, Timeline } from "./timelines.js";

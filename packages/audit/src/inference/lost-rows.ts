@@ -1,6 +1,6 @@
 /**
- * Follows the person's own rows through migrations (docs/spec/audit-log.md §5). A row that the log
- * cannot find on the other side of one may be there without a person.
+ * Follows the person's own rows through migrations. A row that the log cannot find on the other
+ * side of one may be there without a person.
  */
 
 import type { Query } from "../database.js";

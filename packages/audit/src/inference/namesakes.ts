@@ -1,6 +1,6 @@
 /**
- * Finds the other kinds of persons that a call without a kind could mean (docs/spec/audit-log.md
- * §5). Once customer 17 is erased, the same call must not take employee 17.
+ * Finds the other kinds of persons that a call without a kind could mean. Once customer 17 is
+ * erased, the same call must not take employee 17.
  */
 
 import type { Query } from "../database.js";

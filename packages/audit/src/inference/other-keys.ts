@@ -1,6 +1,6 @@
 /**
- * Finds the other keys that a person has, or may have (docs/spec/audit-log.md §5). Nothing is
- * destroyed because of what this finds: a hold covers those keys, and `erase` names them.
+ * Finds the other keys that a person has, or may have. Nothing is destroyed because of what this
+ * finds: a hold covers those keys, and `erase` names them.
  */
 
 import type { Query } from "../database.js";

@@ -1,6 +1,6 @@
 /**
- * Finds the events of a row from a time in which its person was null (docs/spec/audit-log.md §5).
- * They may be the data of the person who had the row directly before or after that time.
+ * Finds the events of a row from a time in which its person was null. They may be the data of the
+ * person who had the row directly before or after that time.
  */
 
 import type { Query } from "../database.js";

@@ -1,7 +1,7 @@
 /**
  * Reads the foreign keys that the tables of the log have had among each other, and follows them in
- * events (docs/spec/audit-log.md §5). Events outlast a dropped key, column or table, so the
- * settings remember each key (`references` in sql/persons.ts).
+ * events. Events outlast a dropped key, column or table, so the settings remember each key
+ * (`references` in sql/persons.ts).
  */
 
 import { literal, type Query } from "../database.js";

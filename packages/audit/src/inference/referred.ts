@@ -1,7 +1,6 @@
 /**
- * Names the rows to which a person's rows refer, and that may be that person's data too
- * (docs/spec/audit-log.md §5). The catalog cannot tell an address from a country, so `erase` takes
- * none of them.
+ * Names the rows to which a person's rows refer, and that may be that person's data too. The
+ * catalog cannot tell an address from a country, so `erase` takes none of them.
  */
 
 import type { Query } from "../database.js";

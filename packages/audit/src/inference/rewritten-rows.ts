@@ -1,6 +1,6 @@
 /**
- * Finds the row of a person on the other side of a migration that has given it a new key
- * (docs/spec/audit-log.md §5). Only the other values of the row can show which one that is.
+ * Finds the row of a person on the other side of a migration that has given it a new key. Only the
+ * other values of the row can show which one that is.
  */
 
 import type { Query } from "../database.js";

@@ -1,6 +1,6 @@
 /**
- * A _rival_ is a column that has taken an earlier name of a table's `person`
- * (docs/spec/audit-log.md §5). After a swap of names, the application may write only the rival.
+ * A _rival_ is a column that has taken an earlier name of a table's `person`. After a swap of
+ * names, the application may write only the rival.
  */
 import { safeText } from "@sealane/wire";
 import type { Query } from "../database.js";

@@ -1,6 +1,6 @@
 /**
- * Follows one row through a _stretch_, which is a time in which it had no person
- * (docs/spec/audit-log.md §5). A stretch is _cut_ where the row may continue elsewhere.
+ * Follows one row through a _stretch_, which is a time in which it had no person. A stretch is
+ * _cut_ where the row may continue elsewhere.
  */
 import { type Facts, ownersIn } from "./claims.js";
 import type { Kinds } from "./kinds.js";

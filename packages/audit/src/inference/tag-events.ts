@@ -1,6 +1,6 @@
 /**
- * Says which events of one tag belong to the same row (docs/spec/audit-log.md §5). A tag is not a
- * row. Several rows can have one at the same time, and a migration can give each row another.
+ * Says which events of one tag belong to the same row. A tag is not a row. Several rows can have
+ * one at the same time, and a migration can give each row another.
  */
 
 import type { Found } from "../events/stored.js";

@@ -1,6 +1,6 @@
 /**
- * Asks the catalog whom a column names, and remembers each column that has been a table's `person`
- * (docs/spec/audit-log.md §5). `kinds.ts` makes kinds of the answers.
+ * Asks the catalog whom a column names, and remembers each column that has been a table's `person`.
+ * `kinds.ts` makes kinds of the answers.
  *
  * A _root_ is the unique column at which a chain of foreign keys ends. A table's settings have:
  *
