@@ -59,7 +59,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "2735d7b640d5ca40d23859ef533ffad13a7521b7b6e4082fa16229d976901b59",  # this release
+    "180f884a56fc03f7747fb43c0feb428acad157bf68ef0e99888d585e07c2beeb",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1589,7 +1589,8 @@ class Notices:
                         tableId=member("tableId", int), arrived=arrived, before=time_in(given, "before", 0),
                         since=time_in(given, "since", arrived), wasDetached=member("wasDetached", bool),
                         isRekeyed=member("isRekeyed", bool), hasSpellings=member("hasSpellings", bool),
-                        found=member("found", int), mayBeRetyped=given.get("what") == "alter" and "changed" not in given)
+                        found=member("found", int), isErasure=member("isErasure", bool),
+                        mayBeRetyped=given.get("what") == "alter" and "changed" not in given)
         self.all.append(notice)
         spans = [span for span in member("events", list, []) if len(attempt(read, span, [number]) or []) == 2]
         self.spans.setdefault(notice.what, []).extend((*span, notice) for span in spans)
@@ -1608,7 +1609,8 @@ class Notices:
         if erasure and (is_old or head and head.get("erasable") is True):
             return "erased"
         if expiry and (is_old or head) and min(arrived, time_in(head or {}, "at", arrived)) < expiry.before:
-            return "expired"
+            event.is_unmarked = expiry.isErasure
+            return "erased" if expiry.isErasure else "expired"
         return "lost" if head is None and self.naming("restore", index) else "missing"
 
     def of_table(self, name, until=0):
@@ -1933,7 +1935,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
         return json.loads(event.layers[0])["tableId"] in ids and is_of_row
 
     events = filter(is_chosen, source.events(sorted(ids)))
-    counts = {"shown": 0, "erased": 0, "missing": 0}
+    counts, lacks_nobodys = {"shown": 0, "erased": 0, "missing": 0}, False
     counted = ((each, 1) for each in events) if scope.stateOf is None else play_back(events, notices, own, lost, counts)
     for event, copies in counted:
         row.add(event)
@@ -1941,6 +1943,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
             continue
         event.state = "shown" if event.event is not None else notices.fate(event)
         counts[event.state] = counts.get(event.state, 0) + copies
+        lacks_nobodys = vars(event).pop("is_unmarked", None) or lacks_nobodys
         del event.removals
         on_row(event)
     facts, of_notices = source.end(is_witnessed)
@@ -1964,7 +1967,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
     if scope.stateOf is None:
         facts.doubts += doubts_of_period(facts, notices, own, scope, row)
     else:
-        facts.doubts += doubts_of_state(facts, notices, watch, seen, lost, source.is_behind)
+        facts.doubts += doubts_of_state(facts, notices, watch, seen, lost, source.is_behind or lacks_nobodys)
         facts.at = facts.until - 1
         del facts.since, facts.until
     return facts
@@ -1985,7 +1988,7 @@ def doubts_of_period(facts, notices, own, scope, row):
     return doubts
 
 
-def doubts_of_state(facts, notices, watch, seen, lost, is_behind):
+def doubts_of_state(facts, notices, watch, seen, lost, may_lack_rows):
     own = [each for each in notices.of_table(facts.table, facts.until) if min(each.since, each.arrived) < facts.until]
     last = {each.tableId: each for each in own if each.arrived < facts.until}
     watches = [each for each in own if each.what == "watch" and each.arrived < facts.until]
@@ -1997,7 +2000,7 @@ def doubts_of_state(facts, notices, watch, seen, lost, is_behind):
         facts.events["nameThen"] = last[watch.tableId].table
     states = [each.what for each in own if each.tableId == watch.tableId
               and each.what in ("settled", "watch", "alter", "gap", "drop", "detach")]
-    is_whole = states[-1] == "settled" and not is_behind and not facts.events.get("expired")
+    is_whole = states[-1] == "settled" and not may_lack_rows and not facts.events.get("expired")
     is_whole = is_whole and all(restore.arrived < facts.until for restore in lost)
     return [] if is_whole else ["The log did not have every row of the table then, or no longer has."]
 

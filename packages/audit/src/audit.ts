@@ -17,10 +17,12 @@ import { ROW_BYTES_MAX } from "./limits.js";
 import { explainRefusal, type Log, type Note, type OpenLog } from "./log.js";
 import { isMigrated, migrate, versionOf } from "./migrated.js";
 import type { AuditOptions, EmbeddedAuditOptions } from "./options.js";
-import { type ExpireOptions, type Expiry, expire } from "./removing/forget.js";
-import { type Hold, hold, type ReleaseOptions, release } from "./removing/holding.js";
+import { eraseSelected, type SelectionOptions } from "./removing/erase.js";
+import { type ExpireOptions, type Expiry, expire } from "./removing/expire.js";
+import { type Hold, hold, holdSelected, type ReleaseOptions, release } from "./removing/holding.js";
 import { type DryRun, isDryRun } from "./removing/removal.js";
 import { vacuum } from "./removing/room.js";
+import { requireSelection, type Selection } from "./removing/selection.js";
 import type { Restored } from "./restoring/restore.js";
 import { requireDecided } from "./restoring/undone.js";
 import { SCHEMA_VERSION } from "./sql/tables.js";
@@ -172,13 +174,47 @@ export class Audit {
   }
 
   /**
-   * Deletes the content and the salts of a person's events, and records that in the ledger. Delete
-   * the person's own rows first, because that makes events too. The note stays for ever.
-   * @returns How many events it has erased.
-   * @throws {AuditError} `ambiguous`, `held` or `undone`, and then it has erased nothing. After
-   * `incomplete` it has erased what is certain, and names events that may also be the person's.
+   * Deletes the content of exactly the events that your query selects, in one transaction, and
+   * records that in the ledger. The note stays for ever. Delete or overwrite the rows first: that
+   * makes events too, and a version that its table still has stays.
+   * @returns How many events it has erased. That is 0 if the query selects none.
+   * @throws {AuditError} `bad-query`, `stale-hold`, `held` or `undone`, and then it has erased
+   * nothing. After `incomplete`, a hold or a table has kept some events, and the others are erased.
+   * @example
+   * const select = "select number from sealane_audit.versions where data->>'email' = $1";
+   * await audit.erase({ select, values: ["ada@example.com"] }, { who: "dpo" });
    */
-  async erase(person: string, options: EraseOptions = {}): Promise<number> {
+  erase(selection: Selection, options?: SelectionOptions): Promise<number>;
+  /**
+   * Deletes the content of the events that seem to be a person's.
+   * @returns How many events it has erased.
+   * @throws {AuditError} `ambiguous`, `held`, `stale-hold` or `undone`, and then it has erased
+   * nothing. After `incomplete` it has erased what is certain, and names others that may be theirs.
+   * @deprecated Sealane cannot know what belongs to a person. Give a query.
+   */
+  erase(person: string, options?: EraseOptions): Promise<number>;
+  async erase(subject: Selection | string, options: SelectionOptions | EraseOptions = {}): Promise<number> {
+    // The signatures above say which options go with which subject.
+    if (typeof subject !== "object" || subject === null) return this.#erasePerson(subject, options as EraseOptions);
+    const { select, values, ...others } = subject;
+    const { who, data, dryRun, onReport, ...unknown } = options;
+    const [stray] = Object.keys({ ...others, ...unknown });
+    if (stray !== undefined)
+      throw misuse(
+        new TypeError(
+          `"${safeText(stray)}" has no meaning there. Call erase({ select, values }, { who, data, dryRun, onReport })`,
+        ),
+      );
+    const selection = requireSelection(subject);
+    isDryRun(options);
+    return this.#deciding(async () => {
+      await requireDecided(this.#log);
+      await this.#prepareView();
+      return eraseSelected(this.#log, selection, options as SelectionOptions);
+    });
+  }
+
+  async #erasePerson(person: string, options: EraseOptions): Promise<number> {
     if (typeof person !== "string") throw misuse(new TypeError("name the person as text, as the column shows it"));
     for (const name of ["withoutKind", "withoutPerson"] as const)
       if (![undefined, "erase", "keep"].includes(options[name]))
@@ -194,7 +230,10 @@ export class Audit {
     });
   }
 
-  /** Names the tables that still have a row of this person. `erase` does not change them. */
+  /**
+   * Names the tables that still have a row of this person. `erase` does not change them.
+   * @deprecated The report of an erasure by a query names the rows that are still there.
+   */
   async tablesWith(person: string, kind?: string): Promise<string[]> {
     await this.#requireMigrated();
     return tablesWith(this.#log, person, kind).catch(explainRefusal);
@@ -202,7 +241,7 @@ export class Audit {
 
   /**
    * Deletes the content of the events that the ledger got before a time, unless they are on hold.
-   * @throws {AuditError} `undone`.
+   * @throws {AuditError} `stale-hold`, `undone`.
    */
   async expire(options: ExpireOptions): Promise<Expiry> {
     const { before } = options;
@@ -217,11 +256,20 @@ export class Audit {
 
   /**
    * Keeps events from `expire` and `erase`, until `release`. The name stays in the ledger for ever.
-   * @throws {AuditError} `ambiguous` if no event names this person with this kind.
+   * Give the hold of a query again after a migration of its tables. Until then, nothing is removed.
+   * @throws {AuditError} `bad-query` if the query fails, selects nothing, or leaves out events that
+   * this hold keeps. `ambiguous` if no event names this person with this kind.
    */
-  async hold(name: string, { person, kind, table, ...note }: Hold = {}): Promise<void> {
+  async hold(name: string, options: Hold = {}): Promise<void> {
+    const { select, values, person, kind, table, ...note } = options;
     if (typeof name !== "string" || !/^.{1,200}$/u.test(name))
       throw misuse(new TypeError("a hold needs a name of one short line"));
+    if (select !== undefined || values !== undefined) {
+      if ([person, kind, table].some((each) => each !== undefined))
+        throw misuse(new TypeError('a hold with "select" takes no table, person or kind'));
+      const selection = requireSelection({ select: select ?? "", values });
+      return this.#deciding(() => this.#prepareView().then(() => holdSelected(this.#log, name, selection, note)));
+    }
     if (person === undefined ? kind !== undefined : table !== undefined)
       throw misuse(new TypeError("a hold covers a person with its kind, or a table"));
     const subject = table === undefined ? undefined : await this.#find(table);
@@ -298,7 +346,14 @@ export class Audit {
     throw new AuditError("no-log", "this log is of release 0.4.0. Run `sealane audit attach` as its owner first");
   }
 
-  /** The functions of release 0.5.0 let a program of 0.4.0 overlook holds and packs. */
+  /** The view then has today's names, and each event that a migration has caused. */
+  async #prepareView(): Promise<void> {
+    await this.#updateFunctions();
+    await this.baseline();
+    await this.flush();
+  }
+
+  /** Release 0.5.0 has no view, and lets a program of 0.4.0 overlook holds and packs. */
   async #updateFunctions(): Promise<void> {
     if ((await versionOf(this.#log.query)) < SCHEMA_VERSION)
       await migrate(queryWithin(this.#options.database, this.#timeoutMs)).catch(explainRefusal);

@@ -13,9 +13,13 @@ export type AuditErrorCode =
   | "other-release"
   /** The person could be several. Nothing was erased. Say the kind, or set it for a table. */
   | "ambiguous"
-  /** A hold covers events of the person. Nothing was erased. */
+  /** The query has failed, or selects what the call cannot take. Nothing was changed. */
+  | "bad-query"
+  /** The query of a hold has failed or is outdated. Nothing was removed. Give the hold again. */
+  | "stale-hold"
+  /** A hold has just begun, or covers events of the person. Nothing was erased. */
   | "held"
-  /** `erase` has removed what is certain, and names events that may also be the person's. */
+  /** `erase` has taken what it could, and its report names the events that stay. */
   | "incomplete"
   /** A restore has undone a hold or a setting. Nothing was removed. Decide it again. */
   | "undone"

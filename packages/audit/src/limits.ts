@@ -11,6 +11,10 @@ export const BATCH_ERASED_MAX = 10_000;
  * line of an auditor's file.
  */
 export const ROW_BYTES_MAX = 12 * 1024 * 1024;
+/** A query of `erase` or of a hold takes this many values. */
+export const SELECTION_VALUES_MAX = 9;
+/** An erasure by a query is one statement, which has about 110 bytes for each event. */
+export const ERASURE_EVENTS_MAX = 250_000;
 /** The first two layers of an undamaged event are shorter than this. */
 export const LAYER_CHARS_MAX = 160;
 /** So many ranges of events fit into one URL. */

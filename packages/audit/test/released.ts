@@ -1,12 +1,13 @@
 /** The slow reference for what the release of a hold reports. It judges each event of the log. */
 import { expect } from "vitest";
 import { queryAlone } from "../src/database.js";
+import { HAS_CONTENT } from "../src/events/content.js";
 import { search } from "../src/events/search.js";
 import { numberedIn } from "../src/events/stored.js";
-import { factsSql, HAS_CONTENT, oldColumnsOf } from "../src/inference/claims.js";
+import { factsSql, oldColumnsOf } from "../src/inference/claims.js";
 import { readKinds } from "../src/inference/kinds.js";
-import { readCover, readHolds } from "../src/inference/person-holds.js";
-import { Tally } from "../src/removing/removal.js";
+import { readCover } from "../src/removing/holds.js";
+import { readHolds, Tally } from "../src/removing/removal.js";
 
 export async function expectExactReleases({ owner }, audit): Promise<void> {
   const query = queryAlone(owner, 60_000);

@@ -13,6 +13,7 @@ import { addUserOptions } from "./service-options.js";
 
 const CENTURY_MS = 36_500 * 86_400_000;
 const PROBLEMS = ["changed", "removed", "added", "late", "gap", "differs", "undone"];
+const ANSWERS = ["erase", "keep"];
 const SERVICE =
   "--database postgresql://admin@localhost/shop \\\n      --service-cert service.pem --user-api-key shop.key";
 
@@ -31,7 +32,6 @@ export function addAudit(program: Command, io: Io): void {
   const setUp = () => import("../audit/set-up.js");
   const read = () => import("../audit/read.js");
   const change = () => import("../audit/change.js");
-  const remove = () => import("../audit/remove.js");
 
   const attach = add(
     "attach",
@@ -118,32 +118,33 @@ export function addAudit(program: Command, io: Io): void {
     .option("--force", "replace the file if it exists")
     .action(onDemand(io, async () => (await read()).exportLog));
 
-  withNote(
-    add(
-      "erase",
-      "delete the events of one person for ever",
-      "Delete the content of a person's events. All other events stay proven. First delete the person's rows, because that makes events too. " +
-        "The exit code is 1 if events are left that may be this person's.",
-      "17 --kind customers ",
+  withSelection(
+    withNote(
+      add(
+        "erase",
+        "delete the events that a query selects, for ever",
+        "Delete the content of exactly the events that your query selects. All other events stay proven. First delete or overwrite the " +
+          "rows, because a version that its table still has stays. The exit code is 1 if the query selects nothing, or if something that " +
+          "it selects stays.",
+        "--select customer.sql --value 17 ",
+      ),
     ),
   )
-    .argument("<person>", "the value in the column of the person")
-    .option("--kind <kind>", "what the person is; you need it if the value could name several", once(String))
+    .option("--dry-run", "list the selected events, and erase nothing")
+    .argument("[person]", "deprecated: guess the events of the person with this value, in the place of a query")
+    .addOption(withPerson(new Option("--kind <kind>", "what the person is").argParser(once(String))))
     .addOption(
-      new Option("--without-kind <what>", "what to do with events that name the person, but no kind").choices([
-        "erase",
-        "keep",
-      ]),
+      withPerson(new Option("--without-kind <what>", "what to do with events that have no kind").choices(ANSWERS)),
     )
     .addOption(
-      new Option(
-        "--without-person <what>",
-        "what to do with events of the person's rows while those had no person",
-      ).choices(["erase", "keep"]),
+      withPerson(new Option("--without-person <what>", "what to do with events that have no person").choices(ANSWERS)),
     )
-    .option("--keep <reason>", "leave the events that it names for this reason; may be repeated", collect(keepable))
-    .option("--dry-run", "show what it would erase and leave in each table, and erase nothing")
-    .action(onDemand(io, async () => (await import("../audit/erase-person.js")).erasePerson));
+    .addOption(
+      withPerson(
+        new Option("--keep <reason>", "leave the events that it names for this reason").argParser(collect(keepable)),
+      ),
+    )
+    .action(onDemand(io, async () => (await import("../audit/erase.js")).eraseEvents));
 
   withNote(
     add(
@@ -160,21 +161,30 @@ export function addAudit(program: Command, io: Io): void {
       once(age),
     )
     .option("--dry-run", "show what would expire in each table, and delete nothing")
-    .action(onDemand(io, async () => (await remove()).expireEvents));
+    .action(onDemand(io, async () => (await import("../audit/expire.js")).expireEvents));
 
-  withNote(
-    add(
-      "hold",
-      "keep events from expiry and erasure",
-      "Keep the events of a person, of a table, or all events, until you release the hold. Its name stays in the ledger for ever.",
-      "case-12 --person 17 --kind customers ",
+  withSelection(
+    withNote(
+      add(
+        "hold",
+        "keep events from expiry and erasure",
+        "Keep the events that a query selects, those of a table, or all events, until you release the hold. Its name stays in the ledger " +
+          "for ever. The query runs before each erasure and expiry. Give it again after a migration of its tables.",
+        "case-12 --select customer.sql --value 17 ",
+      ),
     ),
   )
     .argument("<name>", "the name of the hold")
-    .option("--person <person>", "only the events of this person", once(String))
-    .option("--kind <kind>", "with --person: what the person is", once(String))
-    .option("--table <name>", "only the events of this table", once(String))
-    .addOption(new Option("--release", "end the hold").conflicts(["person", "kind", "table"]))
+    .addOption(
+      new Option("--table <name>", "only the events of this table").argParser(once(String)).conflicts("select"),
+    )
+    .addOption(
+      new Option("--person <person>", "deprecated: guess the events of this person")
+        .argParser(once(String))
+        .conflicts("select"),
+    )
+    .addOption(withPerson(new Option("--kind <kind>", "what the person is").argParser(once(String))))
+    .addOption(new Option("--release", "end the hold").conflicts(["select", "person", "kind", "table"]))
     .option("--dry-run", "with --release: count the events that only this hold keeps, and keep the hold")
     .action(onDemand(io, async () => (await change()).holdEvents));
 
@@ -194,6 +204,21 @@ function withNote(command: Command): Command {
   return command
     .option("--who <name>", "who has decided this; it stays in the ledger for ever (default: the role)")
     .option("--reason <text>", "why; it stays in the log for ever, so name no person");
+}
+
+function withSelection(command: Command): Command {
+  return command
+    .option(
+      "--select <file>",
+      "a query in SQL that gives the column number of the view sealane_audit.versions",
+      once(String),
+    )
+    .option("--value <text>", "the value of $1 in that query; repeat it for $2 and so on", collect(String));
+}
+
+function withPerson(option: Option): Option {
+  option.description = `deprecated, with a person: ${option.description}`;
+  return option.conflicts("select");
 }
 
 function lateOption(): Option {

@@ -6,6 +6,7 @@ import { isMigrated } from "../migrated.js";
 import { stepsOf } from "../tables/steps.js";
 import { indexAll } from "./indexer.js";
 import { NumberSet } from "./number-set.js";
+import { actionClues, eventsSql, textsSql } from "./search.js";
 import { numberedIn } from "./stored.js";
 
 const IN_STEPS = "versions_step($1::int, $2::bigint, $3)";
@@ -29,6 +30,24 @@ export async function currentVersions(log: OpenLog): Promise<NumberSet> {
   for (const { id } of await log.query<{ id: number }>("select id from tables where ended is null"))
     await collect(log, hasIndex ? FROM_SUMMARY : OF_VERSION_2, id, last, found);
   return found;
+}
+
+/** The ids of the events that hold the rows with these tags now. The tags are in hex. */
+export async function currentWith({ slowQuery }: OpenLog, tags: readonly string[]): Promise<Set<number>> {
+  if (tags.length === 0) return new Set();
+  const rows = await slowQuery<{ id: number }>(
+    `with cleared as materialized (
+       select table_id, max(id) as top from ${eventsSql(actionClues("truncate"))} as e where what = 'truncate' and copies = 0 group by 1
+     )
+     select (array_agg(e.id order by coalesce(rank, e.id) desc, e.id desc) filter (where tag = to_tag))[1] as id
+     from ${eventsSql({ tags: textsSql("$1") })} as e left join cleared using (table_id),
+       lateral (values (from_tag, -1), (to_tag, coalesce(copies, 1))) as move (tag, n)
+     where encode(tag, 'hex') in (select json_array_elements_text($1::json))
+       and e.id > greatest(top, (select floor from tables where id = table_id))
+     group by table_id, tag having sum(n) > 0`,
+    tags,
+  );
+  return new Set(rows.map(({ id }) => id));
 }
 
 /** The events up to `last` that hold a row then or now. It continues from the last expiry. */

@@ -3,18 +3,12 @@
  * The rows also show who that is by the settings of today.
  */
 
-import { DEPTH } from "@sealane/receipt/audit";
+import { HAS_CONTENT, IS_OLD, TABLE_ID } from "../events/content.js";
 import { type Clues, NO_SLOTS, scopeOf, textsSql } from "../events/search.js";
 import { LIST, SCOPE } from "../sql/indexing.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import { fold, foldSql } from "./spellings.js";
 import { isReplacedBy } from "./table-facts.js";
-
-export const HAS_CONTENT = `case when e.digest is null then coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head} else e.event is not null end`;
-
-/** Release 0.3.0 and its triggers kept the rows in one JSON text. */
-const IS_OLD = "(e.table_id is null and (e.digest is not null or e.kind is null))";
-export const TABLE_ID = `coalesce(e.table_id, case when ${IS_OLD} then table_of(e) end)`;
 
 const IS_CHANGE = `case when ${IS_OLD}
   then (json_typeof(old_rows(e)->'before') = 'object' and json_typeof(old_rows(e)->'after') = 'object') is true

@@ -1,6 +1,7 @@
 /** Finds the events whose rows the tables still have, as far as the log knows. */
 
-import { actionClues, eventsSql, textsSql } from "../events/search.js";
+import { eventsSql, textsSql } from "../events/search.js";
+import { currentWith } from "../events/versions.js";
 import type { OpenLog } from "../log.js";
 import type { Kinds } from "./kinds.js";
 import { type Event, tagOn } from "./tag-events.js";
@@ -41,26 +42,9 @@ async function unknownAmong({ slowQuery }: OpenLog, events: readonly Event[]): P
 }
 
 /** @returns Their ids. */
-export async function currentAmong(
-  { slowQuery }: OpenLog,
-  kinds: Kinds,
-  events: readonly Event[],
-): Promise<Set<number>> {
+export function currentAmong(log: OpenLog, kinds: Kinds, events: readonly Event[]): Promise<Set<number>> {
   const tags = events.flatMap(
     (event) => (kinds.tables.get(event.tableId ?? 0)?.isWatched && tagOn("later", event)) || [],
   );
-  if (tags.length === 0) return new Set();
-  const rows = await slowQuery<{ id: number }>(
-    `with cleared as materialized (
-       select table_id, max(id) as top from ${eventsSql(actionClues("truncate"))} as e where what = 'truncate' and copies = 0 group by 1
-     )
-     select (array_agg(e.id order by coalesce(rank, e.id) desc, e.id desc) filter (where tag = to_tag))[1] as id
-     from ${eventsSql({ tags: textsSql("$1") })} as e left join cleared using (table_id),
-       lateral (values (from_tag, -1), (to_tag, coalesce(copies, 1))) as move (tag, n)
-     where encode(tag, 'hex') in (select json_array_elements_text($1::json))
-       and e.id > greatest(top, (select floor from tables where id = table_id))
-     group by table_id, tag having sum(n) > 0`,
-    tags,
-  );
-  return new Set(rows.map(({ id }) => id));
+  return currentWith(log, tags);
 }

@@ -7,8 +7,9 @@ import type { Stored } from "../events/event.js";
 import { numberedIn } from "../events/stored.js";
 import { flush } from "../ledger/relay.js";
 import { listed, type Note, type OpenLog } from "../log.js";
-import { strip } from "../removing/forget.js";
-import { type DryRun, type TableCount, Tally } from "../removing/removal.js";
+import { readCover } from "../removing/holds.js";
+import { type DryRun, readHolds, type StoredHold, type TableCount, Tally } from "../removing/removal.js";
+import { expiryFactsFor, strip } from "../removing/strip.js";
 import { chooseKind, refusal } from "./choose.js";
 import { type Claim, hasPassed, ownersIn } from "./claims.js";
 import { nameDoubts } from "./doubts.js";
@@ -16,7 +17,7 @@ import { type Kinds, readKinds } from "./kinds.js";
 import { type KEEPABLE, type Left, Leftovers } from "./left.js";
 import { findMatches, type Match } from "./matches.js";
 import { namesakesOf } from "./namesakes.js";
-import { heldError, readCover, readHolds, type StoredHold } from "./person-holds.js";
+import { heldError } from "./person-holds.js";
 import { requireNoRival } from "./rivals.js";
 import { readIndexedKinds } from "./searchable.js";
 import { judgeFor, verdictOn } from "./verdicts.js";
@@ -134,11 +135,8 @@ async function take(log: OpenLog, chosen: ReadonlyMap<Match, Claim>, note: Note,
   for (const events of [all.filter(({ claims }) => claims.length === 0).reverse(), claimed]) {
     const erasable = events.filter(({ isErasable }) => isErasable);
     await strip(log, erasable, keepsRow, { what: "erase", facts: {}, note, holds });
-    // The proof of an event without a recorded person allows only an expiry.
     const early = events.filter(({ isErasable }) => !isErasable);
-    const newest = early.reduce((most, { at }) => Math.max(most, Date.parse(at ?? "") || 0), 0);
-    const facts = { before: new Date(newest + 1).toISOString(), isErasure: true };
-    await strip(log, early, keepsRow, { what: "expire", facts, note, holds });
+    await strip(log, early, keepsRow, { what: "expire", facts: expiryFactsFor(early), note, holds });
   }
   await flush(log, log.signal);
 }

@@ -5,8 +5,8 @@
  */
 
 import type { Query } from "../database.js";
+import { TABLE_ID } from "../events/content.js";
 import { eventsSql, personlessClues } from "../events/search.js";
-import { TABLE_ID } from "./claims.js";
 import type { Kind, Kinds } from "./kinds.js";
 import {
   cellsSql,

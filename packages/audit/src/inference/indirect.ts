@@ -1,9 +1,10 @@
 /** Finds the events that can have a person's data, although none of their columns has the value. */
 
 import type { Query } from "../database.js";
+import { HAS_CONTENT } from "../events/content.js";
 import { actionClues, eventsSql, type Ids, someListedSql } from "../events/search.js";
 import type { OpenLog } from "../log.js";
-import { HAS_CONTENT, isOwnKey } from "./claims.js";
+import { isOwnKey } from "./claims.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import { COUNTED_EVENTS_MAX, type Leftovers, UNCOUNTED } from "./left.js";
 

@@ -4,9 +4,10 @@
  */
 
 import type { Query } from "../database.js";
+import { HAS_CONTENT } from "../events/content.js";
 import { eventsSql } from "../events/search.js";
 import { LIST } from "../sql/indexing.js";
-import { type Claim, HAS_CONTENT, isOwnKey } from "./claims.js";
+import { type Claim, isOwnKey } from "./claims.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
 
 /** Two persons can have the same number or name by chance, but not the same address or UUID. */

@@ -1,11 +1,11 @@
-/** Says which events a hold covers. In doubt it covers an event, because that destroys nothing. */
+/** Says which events the hold of a person or a table covers. In doubt it covers an event. */
 
 import { safeText } from "@sealane/wire";
-import type { Query } from "../database.js";
 import { AuditError } from "../errors.js";
 import { type Ids, search } from "../events/search.js";
 import { type Found, numberedIn } from "../events/stored.js";
 import type { OpenLog } from "../log.js";
+import type { StoredHold } from "../removing/removal.js";
 import {
   type Claim,
   claimsOn,
@@ -29,18 +29,6 @@ import { KEYS_MAX } from "./rewritten-rows.js";
 import { tablesWithRivals } from "./rivals.js";
 import { underFormerKeys } from "./unreadable.js";
 
-/** A row of the table `holds`. */
-export interface StoredHold {
-  readonly name: string;
-  readonly table_name: string | null;
-  readonly kind: string | null;
-  readonly person: string | null;
-}
-
-export function readHolds(query: Query): Promise<readonly StoredHold[]> {
-  return query("select * from holds order by name");
-}
-
 export type Covers = (hold: StoredHold, event: Found & Facts) => boolean;
 
 interface HeldKey {
@@ -61,10 +49,6 @@ export interface Reach {
   readonly beside: Set<number>;
   /** In these tables, each ownerless event may be of such a row. */
   readonly cut: Set<number | null>;
-}
-
-export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly StoredHold[]): Promise<Covers> {
-  return coverOf(kinds, await readReaches(log, kinds, holds));
 }
 
 /** It has only the holds of persons. */

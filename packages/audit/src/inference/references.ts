@@ -5,11 +5,12 @@
  */
 
 import { literal, type Query } from "../database.js";
+import { TABLE_ID } from "../events/content.js";
 import { indexAll } from "../events/indexer.js";
 import { actionClues, eventsSql, scopeOf, someEventsSql, tableClues } from "../events/search.js";
 import type { OpenLog } from "../log.js";
 import { LIST } from "../sql/indexing.js";
-import { isOwnKey, TABLE_ID } from "./claims.js";
+import { isOwnKey } from "./claims.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
 
 /** Each step along foreign keys searches the log again, and a chain of rows can have any length. */

@@ -4,8 +4,8 @@
  */
 
 import type { Query } from "../database.js";
+import { TABLE_ID } from "../events/content.js";
 import { actionClues, eventsSql } from "../events/search.js";
-import { TABLE_ID } from "./claims.js";
 import type { Column, Kind, Kinds, Table } from "./kinds.js";
 import { COUNTED_EVENTS_MAX, type Leftovers, UNCOUNTED } from "./left.js";
 import {

@@ -1,13 +1,15 @@
 /** Counts the events that the end of a hold sets free. It searches only where that hold reaches. */
 
+import { HAS_CONTENT } from "../events/content.js";
 import { type Clues, search, tableClues, textsSql } from "../events/search.js";
 import { type Found, numberedIn } from "../events/stored.js";
 import { type OpenLog, spansOf } from "../log.js";
-import { type TableCount, Tally } from "../removing/removal.js";
+import { coverWith, readSelected } from "../removing/holds.js";
+import { readHolds, type TableCount, Tally } from "../removing/removal.js";
 import { LIST } from "../sql/indexing.js";
-import { claimClues, type Facts, factsSql, HAS_CONTENT, oldColumnsOf } from "./claims.js";
+import { claimClues, type Facts, factsSql, oldColumnsOf } from "./claims.js";
 import type { Kinds } from "./kinds.js";
-import { coverOf, coversTable, isUnjudged, type Reach, readHolds, readReaches, soughtFor } from "./person-holds.js";
+import { coverOf, coversTable, isUnjudged, type Reach, readReaches, soughtFor } from "./person-holds.js";
 
 /** One search for held events. Several can find an event, but only one of them counts it. */
 interface Pass {
@@ -23,7 +25,11 @@ export async function keptOnlyBy(log: OpenLog, kinds: Kinds, name: string): Prom
   const own = holds.find((hold) => hold.name === name);
   if (own === undefined) return [];
   const reaches = await readReaches(log, kinds, holds);
-  const [covers, reach, last] = [coverOf(kinds, reaches), reaches.get(own), await numberedIn(query)];
+  const [covers, reach, last] = [
+    coverWith(coverOf(kinds, reaches), await readSelected(log, holds)),
+    reaches.get(own),
+    await numberedIn(query),
+  ];
   const values = reach?.keys.map(({ value }) => value) ?? [];
   const passes = reach === undefined ? [tablePass(kinds, own.table_name)] : personPasses(kinds, reach);
   const tally = new Tally(kinds);

@@ -4,9 +4,10 @@
  */
 
 import type { Query } from "../database.js";
+import { HAS_CONTENT } from "../events/content.js";
 import { actionClues, eventsSql, tableClues, textsSql } from "../events/search.js";
 import { SCOPE } from "../sql/indexing.js";
-import { type Facts, factsSql, HAS_CONTENT, oldColumnsOf, ownersIn } from "./claims.js";
+import { type Facts, factsSql, oldColumnsOf, ownersIn } from "./claims.js";
 import type { Column, Kinds } from "./kinds.js";
 import { COLUMNS_OF_LAYOUT, plainSql } from "./seams.js";
 import { type Direction, type Event, tagOn } from "./tag-events.js";

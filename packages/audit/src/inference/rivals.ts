@@ -4,10 +4,10 @@
  */
 import { safeText } from "@sealane/wire";
 import type { Query } from "../database.js";
+import { HAS_CONTENT } from "../events/content.js";
 import { anyEventSql } from "../events/search.js";
 import { listed } from "../log.js";
 import { refusal } from "./choose.js";
-import { HAS_CONTENT } from "./claims.js";
 import { type Kind, type Kinds, personColumn } from "./kinds.js";
 import type { Leftovers } from "./left.js";
 import { isOtherKind } from "./verdicts.js";

@@ -1,9 +1,10 @@
 /** Finds the events of a person's rows from before their table had its `person` column. */
 
 import type { Query } from "../database.js";
+import { HAS_CONTENT } from "../events/content.js";
 import { search, textsSql } from "../events/search.js";
 import type { Found } from "../events/stored.js";
-import { cellsIn, claimsOn, type Facts, factsSql, HAS_CONTENT, linkClues, mayLinkSql, oldColumnsOf } from "./claims.js";
+import { cellsIn, claimsOn, type Facts, factsSql, linkClues, mayLinkSql, oldColumnsOf } from "./claims.js";
 import type { Kind, Kinds } from "./kinds.js";
 import type { Leftovers } from "./left.js";
 

@@ -126,12 +126,12 @@ function keysOf(log: string, { tableId, tags, clears }: EventPlace): string[] {
 function addNotices(entries: Entries, { log, notices }: IndexedBatch, idsAt: (key: string) => readonly number[]) {
   let room = REMOVAL_PARTS_MAX;
   for (const notice of notices) {
-    const { number, what, who, at, before, tableId, table } = notice;
+    const { number, what, who, at, before, isErasure, tableId, table } = notice;
     const isRemoval = what === "erase" || what === "expire";
     const parts = isRemoval ? byRange(notice.events, room) : undefined;
     if (parts !== undefined) {
       for (const [range, events] of parts)
-        entries.addNotice(indexKeys.removals(log, range), { number, what, who, at, before, events });
+        entries.addNotice(indexKeys.removals(log, range), { number, what, who, at, before, isErasure, events });
       room -= parts.size;
       continue;
     }

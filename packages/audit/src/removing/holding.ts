@@ -1,23 +1,33 @@
-/** Begins and ends holds. `person-holds.ts` says what they cover. */
+/** Begins and ends holds. `holds.ts` says what they cover. */
 
 import type { Query } from "../database.js";
 import { AuditError } from "../errors.js";
+import { indexAll } from "../events/indexer.js";
 import { search } from "../events/search.js";
 import { numberedIn } from "../events/stored.js";
 import { claimClues, claimsOn, type Facts, factsSql, mayClaimSql, oldColumnsOf } from "../inference/claims.js";
 import type { Kinds } from "../inference/kinds.js";
-import { readHolds } from "../inference/person-holds.js";
 import { keptOnlyBy } from "../inference/released.js";
 import { readIndexedKinds } from "../inference/searchable.js";
 import { listed, type Note, type OpenLog, signed } from "../log.js";
 import { decisionsNow, undoneIn } from "../restoring/undone.js";
+import { runFor } from "./holds.js";
 import type { DryRun, TableCount } from "./removal.js";
+import { readHolds } from "./removal.js";
+import { readTableNames, type Selection } from "./selection.js";
 
-/** A hold covers the events of a person, those of a table, or else all. */
+/** A hold covers the events that a query selects, those of a table, or else all. */
 export interface Hold extends Note {
-  readonly person?: string | undefined;
-  readonly kind?: string | undefined;
+  /** A query as for `erase`. It runs again before each erasure and expiry. */
+  readonly select?: string | undefined;
+  readonly values?: readonly string[] | undefined;
+  /** Gets the events that the query selects now. */
+  readonly onReport?: (tables: readonly TableCount[]) => void;
   readonly table?: string | undefined;
+  /** @deprecated Sealane can only guess what belongs to a person. Use `select`. */
+  readonly person?: string | undefined;
+  /** @deprecated It goes with `person`. */
+  readonly kind?: string | undefined;
 }
 
 export interface ReleaseOptions extends Note, DryRun {
@@ -38,6 +48,36 @@ export async function hold(log: OpenLog, name: string, { person, kind, table, ..
     person ?? null,
     ...signed(note),
   );
+}
+
+/**
+ * The hold of a query may be given again, but it never shrinks.
+ * @throws {AuditError} `bad-query`.
+ */
+export async function holdSelected(log: OpenLog, name: string, selection: Selection, options: Hold): Promise<void> {
+  const { query } = log;
+  await indexAll(log);
+  const known = (await readHolds(query)).find((each) => each.name === name);
+  const isLost = known !== undefined && (await isUndone(log, name));
+  const refuse = (why: string) => new AuditError("bad-query", `${why}. No hold was made or changed`);
+  if (known?.selection === null && !isLost)
+    throw refuse(`the hold ${listed([name])} exists, and covers something else. Choose another name`);
+  const { numbers, counts, shapes, altered, dropped } = await runFor(log, name, selection);
+  if (dropped > 0 && !isLost) {
+    const how = "If you mean that, make a hold with another name, and then release this one";
+    throw refuse(`the query does not select ${dropped} of the events that the hold ${listed([name])} keeps. ${how}`);
+  }
+  // A hold with a typo would protect nothing.
+  if (counts.length === 0) throw refuse("the query selects no event");
+  const text = JSON.stringify(selection);
+  if (known?.selection !== text || altered.length > 0 || isLost) {
+    const sql = "select hold_selected($1, $2, $3::int8multirange, $4::jsonb, $5, $6, $7::jsonb)";
+    await query(sql, name, text, numbers, shapes, ...signed(options), known ?? null);
+  }
+  const { watched, tableOf } = await readTableNames(log);
+  const tables = new Map<string | null, number>(watched.sort().map((table) => [table, 0]));
+  for (const count of counts) tables.set(tableOf(count), (tables.get(tableOf(count)) ?? 0) + count.events);
+  options.onReport?.([...tables].map(([table, events]) => ({ table, events })));
 }
 
 export async function release(log: OpenLog, name: string, options: ReleaseOptions): Promise<void> {

@@ -1,6 +1,8 @@
-/** What all calls that destroy something have in common: a trial run, and counts for each table. */
+/** What all calls that destroy something have in common: holds, a trial run, and counts. */
+import type { Query } from "../database.js";
 import { misuse } from "../errors.js";
 import type { Kinds } from "../inference/kinds.js";
+import { DECIDED } from "../sql/forgetting.js";
 
 export interface DryRun {
   /** With true, the call answers and refuses as usual, but it destroys and records nothing. */
@@ -11,6 +13,21 @@ export interface TableCount {
   /** It is null for the events that programs have recorded. */
   readonly table: string | null;
   readonly events: number;
+}
+
+/** A row of the table `holds`. */
+export interface StoredHold {
+  readonly name: string;
+  readonly table_name: string | null;
+  readonly kind: string | null;
+  readonly person: string | null;
+  /** A `Selection` in JSON. A log of an earlier release lacks this column. */
+  readonly selection?: string | null;
+}
+
+export async function readHolds(query: Query): Promise<readonly StoredHold[]> {
+  const rows = await query<{ hold: StoredHold }>(`select ${DECIDED} as hold from holds as h order by name`);
+  return rows.map(({ hold }) => hold);
 }
 
 /** A mistake in this option would destroy what the caller wanted to see. @throws {TypeError} */

@@ -26,10 +26,9 @@ export class DecisionsAndRemoved extends Decisions {
   override add(value: Uint8Array | undefined, arrived: number): void {
     const batch = new Decisions();
     batch.add(value, arrived);
-    for (const { what, number, events, kept } of batch.all) {
+    for (const { what, number, events, kept, isErasure = what === "erase" } of batch.all) {
       this.recorded = Math.max(this.recorded, number);
       if (!isRemoval(what)) continue;
-      const isErasure = batch.isErasure({ what, number });
       const withRow = new Set(this.#numbersIn(kept));
       for (const each of this.#numbersIn(events)) {
         this.removed.add(each);

@@ -9,11 +9,11 @@ import { fieldsOf, fromUtf8, safeText } from "@sealane/wire";
 import { noticePages, readNotices } from "../checking/compare.js";
 import type { Query } from "../database.js";
 import { AuditError } from "../errors.js";
+import { HAS_CONTENT } from "../events/content.js";
 import { actionClues, eventsSql } from "../events/search.js";
-import { HAS_CONTENT } from "../inference/claims.js";
-import { readHolds } from "../inference/person-holds.js";
 import { fromIndex } from "../ledger/indexed.js";
 import { headOf, type OpenLog } from "../log.js";
+import { readHolds } from "../removing/removal.js";
 import { HAS_LOST } from "../sql/finding.js";
 
 /** An error names this many decisions, and counts the others. */
@@ -43,11 +43,6 @@ export class Decisions extends Notices {
     super.add(value, arrived);
     const all: unknown[] = JSON.parse(fromUtf8(value ?? new Uint8Array())); // `Notices` has found a list.
     for (const facts of all.map(fieldsOf)) if (typeof facts.number === "number") this.facts.set(facts.number, facts);
-  }
-
-  /** An event without a recorded person is erased with the notice of an expiry. */
-  isErasure({ what, number }: { readonly what: string; readonly number: number }): boolean {
-    return what === "erase" || this.facts.get(number)?.isErasure === true;
   }
 }
 
@@ -149,11 +144,11 @@ async function isWhole({ slowQuery }: OpenLog): Promise<boolean> {
 async function removalsIn(log: OpenLog, decisions: Decisions): Promise<Undone[]> {
   const { query } = log;
   const removals = decisions.lacksRemovals ? await aroundLosses(log, decisions) : decisions;
-  for (const { what, number, events } of removals.all) {
+  for (const { what, number, events, isErasure } of removals.all) {
     if ((what !== "erase" && what !== "expire") || decisions.naming("restore", number) === undefined) continue;
     const [first, last] = [events[0]?.[0] ?? 0, events.at(-1)?.[1] ?? 0];
     // An expired version may be current again, and then keeps its row until a later expiry.
-    const kept = removals.isErasure({ what, number }) ? removals.facts.get(number)?.kept : events;
+    const kept = what === "erase" || isErasure ? removals.facts.get(number)?.kept : events;
     const spans = (json: string) =>
       `(select range_agg(int8range((span->>0)::bigint, (span->>1)::bigint, '[]')) from json_array_elements(${json}::json) as span)`;
     const back = await query(

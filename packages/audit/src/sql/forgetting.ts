@@ -13,6 +13,9 @@ export const NEW_HOLD = "SL002";
 /** It is on in a transaction whose caller has seen each hold. */
 const KNOWS_HOLDS = "sealane_audit.knows_holds";
 
+/** What a user has decided of the hold `h`. The rest changes each time that its query runs. */
+export const DECIDED = "to_jsonb(h) - '{selected,shapes}'::text[]";
+
 export const FORGETTING = String.raw`
   create function sealane_audit.require_owner() returns void language sql as $$ update holds set name = name where false $$;
 
@@ -56,7 +59,7 @@ export const FORGETTING = String.raw`
   create function sealane_audit.require_holds(known jsonb) returns void language plpgsql as $$
   begin
     lock table holds in share mode;
-    if exists (select from holds as h where not known @> jsonb_build_array(h)) then raise sqlstate '${NEW_HOLD}'; end if;
+    if exists (select from holds as h where not known @> jsonb_build_array(${DECIDED})) then raise sqlstate '${NEW_HOLD}'; end if;
     perform set_config('${KNOWS_HOLDS}', 'on', true);
   end $$;
 
@@ -80,6 +83,12 @@ export const FORGETTING = String.raw`
     if action is not null then perform announce(action, facts, actor => actor, more => more); end if;
   end $$;
 
+  create function sealane_audit.strip_all(groups json, actor text, more text, known jsonb) returns void language plpgsql as $$
+  begin
+    perform require_holds(known);
+    perform strip(stripped, what, facts, actor, more) from json_to_recordset(groups) as own (stripped json, what text, facts jsonb);
+  end $$;
+
   -- The notice names no person, because it stays for ever.
   create function sealane_audit.hold(given text, held_table text, held_kind text, held_person text, actor text, more text)
   returns void language plpgsql as $$
@@ -87,7 +96,9 @@ export const FORGETTING = String.raw`
     insert into holds values (given, held_table, held_kind, held_person) on conflict do nothing;
     if found then
       perform announce('hold', jsonb_build_object('hold', given), name => held_table, actor => actor, more => more);
-    elsif not exists (select from holds as h where h is not distinct from (given, held_table, held_kind, held_person)::holds) then
+    elsif not exists (
+      select from holds where (name, table_name, kind, person, selection) is not distinct from (given, held_table, held_kind, held_person, null)
+    ) then
       raise exception 'the hold "%" exists, and covers something else. Choose another name', given;
     end if;
   end $$;
@@ -103,6 +114,23 @@ export const FORGETTING = String.raw`
   returns void language sql as $$
     delete from holds where name = given;
     select hold(given, held_table, held_kind, held_person, actor, more);
+  $$;
+
+  -- It replaces a hold of that name in the same transaction, so no moment is without one.
+  create function sealane_audit.hold_selected(
+    given text, its_selection text, its_selected int8multirange, its_shapes jsonb, actor text, more text, known jsonb
+  ) returns void language plpgsql as $$
+  begin
+    lock table holds in share row exclusive mode;
+    if exists (select from holds as h where name = given and ${DECIDED} is distinct from known) then
+      raise exception 'somebody has changed the hold "%" meanwhile. Run this again', given;
+    end if;
+    perform hold_again(given, null, null, null, actor, more);
+    update holds set selection = its_selection, selected = its_selected, shapes = its_shapes where name = given;
+  end $$;
+  create function sealane_audit.remember_selected(given text, its_selection text, its_selected int8multirange, its_shapes jsonb)
+  returns void language sql as $$
+    update holds set selected = selected + its_selected, shapes = its_shapes where name = given and selection = its_selection
   $$;
 
   -- The next step of settle then records how the table differs from the log.

@@ -13,6 +13,7 @@ import { PACKING, PACKS_TABLE } from "./packing.js";
 import { PERSONS } from "./persons.js";
 import { RELEASE_040 } from "./release-040.js";
 import { adoptSql } from "./rights.js";
+import { HOLD_COLUMNS, SELECTING, VIEW, VIEW_RIGHTS } from "./selecting.js";
 import { LOCK_BRIEFLY, SESSION } from "./session.js";
 import { SUMMARIES, SUMMARIES_TABLES } from "./summaries.js";
 import {
@@ -38,6 +39,7 @@ const FUNCTIONS = [
   INDEXING,
   FINDING,
   FORGETTING,
+  SELECTING,
   PACKING,
   SUMMARIES,
   RELEASE_040,
@@ -97,7 +99,7 @@ declare
 begin
   perform pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('sealane_audit'));
   found_version := ${VERSION_FOUND};
-  if found_version not in ('select 0', 'select 1', 'select 2', 'select 3', 'select 4') then return; end if;
+  if found_version not in ('select 0', 'select 1', 'select 2', 'select 3', 'select 4', 'select 5') then return; end if;
   is_new := found_version = 'select 0';
   set local search_path = pg_catalog, sealane_audit, pg_temp;
   set local check_function_bodies = off;
@@ -110,6 +112,8 @@ begin
   if found_version < 'select 4' then ${[INDEX_TABLES, COMPARING_TABLES, PACKS_TABLE, SUMMARIES_TABLES].join("\n")}
   end if;
   ${FUNCTIONS}
+  ${HOLD_COLUMNS}
+  ${VIEW}
   create or replace function sealane_audit.schema_version() returns int language sql as 'select ${TABLES_VERSION}';
   create or replace function sealane_audit.log_version() returns int language sql as 'select ${SCHEMA_VERSION}';
   if found_version >= 'select 2' then
@@ -126,5 +130,6 @@ begin
     ${COMPARING_RIGHTS}
   end if;
   ${KEEP_READERS}
+  ${VIEW_RIGHTS}
   perform set_config(name, value, true) from unnest(names, earlier) as setting (name, value);
 end $install$`;

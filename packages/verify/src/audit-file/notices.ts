@@ -32,6 +32,8 @@ export interface Notice {
   readonly hasSpellings?: boolean;
   /** It is an `alter` of release 0.4.0, whose `isRekeyed` misses a new type of the key. */
   readonly mayBeRetyped?: true;
+  /** It is an `expire` that has erased events whose heads allow no `erase`. */
+  readonly isErasure?: true;
   /** The comparison that ends here has found no difference. */
   readonly hasFoundNothing?: true;
 }
@@ -77,8 +79,8 @@ export class Notices {
   }
 
   /**
-   * Says why an event has no content. One of version 2 must keep its head, and may be erased only
-   * if that head says so.
+   * Says why an event has no content. One of version 2 must keep its head, and a notice `erase`
+   * counts only if that head allows it.
    * @param head - Its third layer, if that is left.
    * @param removals - Further erasures and expiries.
    */
@@ -94,7 +96,7 @@ export class Notices {
     if (erasure !== undefined && erasable === true) return { absent: "erased", by: erasure };
     const expiry = this.naming("expire", number) ?? removals?.naming("expire", number);
     const isDue = expiry !== undefined && (arrived < expiry.before || timeOf(at) < expiry.before);
-    if (isDue && (isOld || head !== undefined)) return { absent: "expired", by: expiry };
+    if (isDue && (isOld || head !== undefined)) return { absent: expiry.isErasure ? "erased" : "expired", by: expiry };
     const restore = head === undefined ? this.naming("restore", number) : undefined;
     return restore === undefined ? { absent: "missing" } : { absent: "lost", by: restore };
   }
@@ -149,7 +151,7 @@ export class Notices {
 function noticeOf(json: unknown, arrived: number): Notice {
   const { number, what, who, at, tableId, table, since, before, events, kept, problem, isRekeyed, wasDetached } =
     fieldsOf(json);
-  const { hasSpellings, changed, found } = fieldsOf(json);
+  const { hasSpellings, changed, found, isErasure } = fieldsOf(json);
   return {
     number: typeof number === "number" ? number : 0,
     what: String(what),
@@ -167,6 +169,7 @@ function noticeOf(json: unknown, arrived: number): Notice {
     wasDetached: wasDetached === true,
     ...(typeof hasSpellings === "boolean" && { hasSpellings }),
     ...(what === "alter" && changed === undefined && { mayBeRetyped: true }),
+    ...(isErasure === true && { isErasure }),
     ...(found === 0 && { hasFoundNothing: true }),
   };
 }

@@ -63,7 +63,7 @@ export interface EventFacts {
    */
   readonly spellings?: "several" | "unknown";
   /** Why the file may lack a part of that table or row. */
-  readonly doubt?: "unsettled" | "behind" | "rekeyed";
+  readonly doubt?: "unsettled" | "behind" | "rekeyed" | "erased";
 }
 
 /** What the first line says about the subject of the file. */
@@ -246,12 +246,17 @@ export class Selection {
     // After a restore, the events that are left are again those of the table.
     for (const [restore, count] of this.#losses) if (restore.arrived >= until) this.#counts.lost += count;
     const current = new Set(this.#columns.map((column) => fieldsOf(column).slot));
+    let lacksNobodys = false;
     for (const [{ number, source, slots, layer }, copies] of this.#rows) {
       this.#counts.count += copies;
-      if (slots !== undefined) this.#hasFormerColumns ||= slots.some((slot) => !current.has(slot));
-      else this.#counts[this.#notices.fateOf(number, source.batch.time, layer, source.removals).absent] += copies;
+      this.#hasFormerColumns ||= slots?.some((slot) => !current.has(slot)) === true;
+      if (slots !== undefined) continue;
+      const { absent, by } = this.#notices.fateOf(number, source.batch.time, layer, source.removals);
+      this.#counts[absent] += copies;
+      lacksNobodys ||= by?.isErasure === true;
     }
     if (!this.#notices.isSettledAt(watch, until)) return "unsettled";
+    if (lacksNobodys) return "erased";
     return isBatchFull ? "behind" : undefined;
   }
 

@@ -26,6 +26,7 @@ const HEAD = new Set(["at", "what", "source", "table", "erasable", "who", "login
 const DOUBTS: Readonly<Record<NonNullable<EventFacts["doubt"]>, string>> = {
   unsettled:
     "The log did not have every row then. Its baseline was not done, or the table was detached, dropped or changed without events.",
+  erased: "Some rows of that time were erased, although they name no person.",
   behind: "More events were waiting then, so the file may show only a part of a transaction.",
   rekeyed:
     "The table or its key was replaced, or may have been. Under the other key, the file may lack events, or show those of another row.",

@@ -1,24 +1,21 @@
-/** Takes the content out of events, and lets those of a certain age expire. */
+/** Lets the events of a certain age expire. */
 
-import { DEPTH } from "@sealane/receipt/audit";
-import { errorCode } from "@sealane/wire";
 import { lastBefore } from "../checking/compare.js";
-import { AuditError, misuse } from "../errors.js";
-import { type Stored, seal } from "../events/event.js";
+import { misuse } from "../errors.js";
+import { HAS_CONTENT } from "../events/content.js";
 import { indexAll } from "../events/indexer.js";
 import { search } from "../events/search.js";
-import { type Found, numberedIn, storedAt } from "../events/stored.js";
+import { type Found, numberedIn } from "../events/stored.js";
 import { readKept, summarize } from "../events/versions.js";
-import { type Facts, factsSql, HAS_CONTENT, oldColumnsOf, TABLE_ID } from "../inference/claims.js";
-import { readCover, readHolds, type StoredHold } from "../inference/person-holds.js";
+import { type Facts, oldColumnsOf } from "../inference/claims.js";
 import { readIndexedKinds } from "../inference/searchable.js";
-import { flush } from "../ledger/relay.js";
 import { BATCH_EVENTS_MAX } from "../limits.js";
-import { groupsOf, type Note, type OpenLog, signed, spansOf } from "../log.js";
-import { NEW_HOLD } from "../sql/forgetting.js";
+import { groupsOf, type Note, type OpenLog } from "../log.js";
 import { LIST } from "../sql/indexing.js";
-import { type DryRun, type TableCount, Tally } from "./removal.js";
+import { coveredSql, readCover } from "./holds.js";
+import { type DryRun, readHolds, type TableCount, Tally } from "./removal.js";
 import { eventsPerVacuum, pack } from "./room.js";
+import { strip } from "./strip.js";
 
 export interface ExpireOptions extends Note, DryRun {
   readonly before: Date;
@@ -55,8 +52,7 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
   const covers = await readCover(log, kinds, holds);
   const [expired, held, rows] = [new Tally(kinds), new Tally(kinds), new Tally(kinds)];
   const sql = {
-    // Only a hold of a person reads more than the table.
-    columns: `e.depth, ${holds.some(({ person }) => person !== null) ? factsSql(kinds) : `${TABLE_ID} as "tableId"`}`,
+    columns: `e.depth, ${coveredSql(kinds, holds)}`,
     where: `e.notice is null and ${HAS_CONTENT} and (e.at < $3::timestamptz) is not false`,
     clues: { lists: [...Object.values(LIST), ...kinds.tables.keys()] },
   };
@@ -92,48 +88,4 @@ export async function expire(log: OpenLog, now: Date, options: ExpireOptions): P
   }
   onReport?.({ tables: expired.counts, heldIn: held.counts, rowsKeptIn: rows.counts });
   return { expired: expired.sum, held: held.sum };
-}
-
-interface Decision {
-  readonly what: string;
-  readonly facts: object;
-  readonly note: Note;
-  /** The holds that the caller has respected. */
-  readonly holds: readonly StoredHold[];
-}
-
-/**
- * Each group of events loses its content in one transaction with its notice.
- * @param notice - It is absent if the ledger already has that decision.
- * @throws {AuditError} `held` if a hold has begun meanwhile.
- */
-export async function strip(
-  log: OpenLog,
-  found: readonly Found[],
-  keepsRow: (event: Stored) => boolean,
-  notice?: Decision,
-): Promise<void> {
-  const { query, signal } = log;
-  const sql = `select strip($1::json, $2, $3::jsonb, $4, $5) ${notice === undefined ? "" : "from require_holds($6::jsonb)"}`;
-  for await (const events of storedAt(query, found)) {
-    signal.throwIfAborted();
-    const stripped = events
-      .toSorted((a, b) => a.number - b.number)
-      .map((event) => {
-        const depth = keepsRow(event) ? DEPTH.row : DEPTH.head;
-        return { id: event.id, number: event.number, depth, seed: seal(event)?.seeds[depth] ?? null };
-      });
-    const numbers = (depth: number) =>
-      spansOf(stripped.filter((each) => each.depth >= depth).map(({ number }) => number));
-    const facts = { ...notice?.facts, events: numbers(DEPTH.head), kept: numbers(DEPTH.row) };
-    await query(sql, stripped, notice?.what ?? null, facts, ...signed(notice?.note ?? {}), notice?.holds ?? null).catch(
-      (cause: unknown) => {
-        if (errorCode(cause) !== NEW_HOLD) throw cause;
-        const what = "a hold has begun meanwhile, and nothing was removed since then. Run this again for the rest";
-        throw new AuditError("held", what, { cause });
-      },
-    );
-    // Until the ledger has the notice, a check takes these events for removed ones.
-    if (notice !== undefined) await flush(log, signal);
-  }
 }

@@ -1,4 +1,4 @@
-/** `sealane audit erase` and `expire`. */
+/** `sealane audit expire`. */
 import type { Audit, ExpiryReport, TableCount } from "@sealane/audit";
 import { counted } from "@sealane/verify/parts";
 import type { Command } from "commander";

@@ -1,0 +1,155 @@
+/**
+ * The view `versions`, and the running of a user's query over it (docs/spec/audit-log.md §5).
+ *
+ * People read the view in sessions of their own, with any search path. So each function that it
+ * calls either names the schema of what it uses, or sets the path.
+ */
+import { DEPTH } from "@sealane/receipt/audit";
+import { BATCH_EVENTS_MAX, SELECTION_VALUES_MAX } from "../limits.js";
+import { OWN_PATH } from "./settings.js";
+
+/** It has the numbers of the events that the view must show as an erasure would leave them. */
+const TRIMMED = "sealane_audit.trimmed";
+/** The triggers of release 0.3.0 wrote this before the log was migrated, or afterwards. */
+const IS_OF_030 = `(e.digest is not null or (e.kind is null and e.data ^@ '{"table" : ') is true)`;
+const IS_SHOWN = `e.notice is null and coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head}`;
+
+/** See the invariant in forgetting.ts. */
+export const HOLD_COLUMNS = `
+  perform lock_briefly('sealane_audit.holds', 'access exclusive', 100);
+  alter table holds
+    add if not exists selection text, -- its query and its values, in JSON
+    add if not exists selected int8multirange, -- the numbers that it has selected so far
+    add if not exists shapes jsonb; -- see removing/staleness.ts`;
+
+/** With exactly as many values as were given, PostgreSQL itself notices a missing one. */
+const OPEN = Array.from({ length: SELECTION_VALUES_MAX }, (_, last) => {
+  const values = Array.from({ length: last + 1 }, (_, index) => `given[${index + 1}]`);
+  return `when ${last + 1} then open found_rows no scroll for execute statement using ${values.join(", ")};`;
+}).join("\n      ");
+
+export const SELECTING = String.raw`
+  -- Unlike json, jsonb takes neither a zero character nor half of a pair of surrogates. Such a text
+  -- must neither stop each query, nor hide the members beside it.
+  create function sealane_audit.as_jsonb(given text) returns jsonb language plpgsql immutable strict cost 1000 as $$
+  begin
+    return given::jsonb;
+  exception when others then
+    begin
+      return regexp_replace(given, E'\\\\u(0000|[dD][89a-fA-F]..)', E'\\\\u003f', 'g')::jsonb;
+    exception when others then return to_jsonb(given);
+    end;
+  end $$;
+
+  -- "names" has today's name for each slot whose column still exists.
+  create function sealane_audit.named_row(layout text, vals text[], names text[]) returns jsonb
+  language plpgsql immutable strict cost 1000 as $$
+  declare
+    own jsonb := layout::jsonb; slots jsonb := own->0; members text := ''; slot int; name text; result jsonb;
+  begin
+    for n in 0 .. jsonb_array_length(slots) - 1 loop
+      slot := slots->n;
+      name := coalesce(names[slot], own->1->>n || case when to_jsonb(array_position(names, own->1->>n)) <@ slots then ' (dropped)' else '' end);
+      members := members || ',' || to_json(name)::text || ':' || coalesce(vals[slot], 'null');
+    end loop;
+    result := sealane_audit.as_jsonb('{' || substr(members, 2) || '}');
+    if jsonb_typeof(result) = 'object' then return result; end if;
+    return sealane_audit.named_row(layout, array(select sealane_audit.as_jsonb(unnest(vals))::text), names);
+  end $$;
+
+  -- A table that takes the name of another one inherits its secret and its slots. The events that
+  -- were written under that name are then its own.
+  create function sealane_audit.successors() returns table (id int, name text, successor int) language sql stable as $$
+    select distinct on (own.id, name) own.id, name, heir.id
+    from sealane_audit.tables as own join sealane_audit.tables as heir on heir.settings->>'secret' = own.settings->>'secret',
+      unnest(heir.names) as name
+    order by own.id, name, heir.id <> own.id, heir.id desc
+  $$;
+
+  create function sealane_audit.versions_of_030(e events)
+  returns table (at timestamptz, what text, name text, version text, data jsonb, person text, who text)
+  language sql stable rows 1 ${OWN_PATH} as $$
+    select coalesce(e.at, (own->>'at')::timestamptz), coalesce(e.what, own->>'what'), (select settings->>'table' from tables where id = table_of(e)),
+      side, coalesce(own->side, own->'data'), coalesce(case side when 'after' then e.persons[2] end, e.persons[1]), coalesce(e.who, own->>'who')
+    from as_jsonb(coalesce(e.event, e.data)) as own
+    left join unnest('{before,after}'::text[]) as side on jsonb_typeof(own->side) = 'object'
+  $$;
+
+  -- It leaves the transaction read-only, and takes no name from a schema that others can write.
+  create function sealane_audit.selected_by(statement text, given text[], trimmed text) returns setof bigint
+  language plpgsql set search_path = pg_catalog, pg_temp set timezone = utc set datestyle = 'iso, ymd'
+  set cursor_tuple_fraction = 1 set enable_nestloop = off as $$
+  declare
+    found_rows refcursor; one record;
+  begin
+    perform set_config('${TRIMMED}', trimmed, true), set_config('transaction_read_only', 'on', true);
+    case cardinality(given)
+      when 0 then open found_rows no scroll for execute statement;
+      ${OPEN}
+    end case;
+    -- The application's own tables can have a column "number" too.
+    if not exists (select from pg_locks where pid = pg_backend_pid() and relation = 'sealane_audit.versions'::regclass) then
+      raise exception 'it does not read the view sealane_audit.versions';
+    end if;
+    loop
+      fetch found_rows into one;
+      exit when not found;
+      begin
+        if one.number is null then raise exception 'it gives a null as "number"'; end if;
+      exception when undefined_column then raise exception 'it gives no column "number"';
+      end;
+      return next one.number;
+    end loop;
+    close found_rows;
+  end $$;
+
+  create function sealane_audit.numbered_among(spans int8multirange) returns table (number bigint, id bigint) language sql stable as $$
+    select base + n, id from (
+      select last - cardinality(ids) as base, ids from batches where last between lower(spans) and upper(spans) + ${BATCH_EVENTS_MAX}
+        and spans && int8range(last - ${BATCH_EVENTS_MAX}, last + 1) offset 0
+    ) as b, unnest(ids) with ordinality as one (id, n) where spans @> (base + n)
+  $$;`;
+
+/** It has no line for a notice, or for an event that has no number or no content. */
+export const VIEW = `
+  create or replace view sealane_audit.versions as
+  with numbers as not materialized (
+    select base + n as number, id, (base + n <@ (select nullif(current_setting('${TRIMMED}', true), '')::int8multirange)) is true as is_trimmed
+    from (select last - cardinality(ids) as base, ids from batches offset 0) as b, unnest(ids) with ordinality as one (id, n)
+  ), known as materialized (
+    select id, settings->>'table' as name, array(
+      select (select c->>'name' from jsonb_array_elements(settings->'columns') as c where (c->>'slot')::int = slot)
+      from generate_series(1, (settings->>'top')::int) as slot) as names
+    from tables
+  )
+  select n.number, e.at, e.what, t.name as "table", side.version,
+    encode(case side.version when 'before' then coalesce(e.from_tag, e.to_tag) else e.to_tag end, 'base64') as "row",
+    named_row(e.layout, case side.version when 'before' then e.before else e.after end, t.names) as data,
+    e.persons[case side.version when 'before' then 2 else 1 end] as person, e.kind,
+    case when not is_trimmed then coalesce(e.who, e.login) end as who
+  from numbers as n join events as e using (id)
+    left join successors() as s on s.id = e.table_id and s.name = e.table_name
+    join known as t on t.id = coalesce(s.successor, e.table_id)
+    left join (values ('before'), ('after')) as side (version)
+      on case side.version when 'before' then e.before is not null and not is_trimmed else e.after is not null end
+  where ${IS_SHOWN}
+  union all
+  select n.number, e.at, e.what, null, null, null, as_jsonb(e.data), e.persons[1], e.kind, coalesce(e.who, e.login)
+  from numbers as n join events as e using (id) where e.table_id is null and not ${IS_OF_030} and ${IS_SHOWN}
+  union all
+  select n.number, old.at, old.what, old.name, old.version, null, old.data, old.person, null, old.who
+  from numbers as n join events as e using (id), versions_of_030(e) as old
+  where e.table_id is null and ${IS_OF_030} and coalesce(e.event, e.data) is not null and ${IS_SHOWN};`;
+
+/** Whatever the default privileges say, only those may read the view who can read its tables. */
+export const VIEW_RIGHTS = `
+  execute format('alter view versions owner to %s', (select relowner::regrole from pg_class where oid = 'events'::regclass));
+  for own in
+    select format('revoke all on versions from %s', coalesce(nullif(grantee, 0)::regrole::text, 'public'))
+    from pg_class, aclexplode(relacl) where oid = 'versions'::regclass and grantee <> relowner
+  loop execute own; end loop;
+  for own in
+    select format('grant select on versions to %s', grantee::regrole) from pg_class, aclexplode(relacl)
+    where oid in ('events'::regclass, 'tables'::regclass) and privilege_type = 'SELECT' and grantee <> 0
+    group by grantee having count(distinct oid) = 2
+  loop execute own; end loop;`;

@@ -1,0 +1,10 @@
+import { beforeEach, describe } from "vitest";
+import { testDrawnSelections } from "./drawn-selections.js";
+import { useServer } from "./server.js";
+
+describe("erasure by a query", () => {
+  const server = useServer();
+  // Each check and export reads the batches of all logs in its ledger.
+  beforeEach(server.newLedger);
+  testDrawnSelections(server, 150);
+});
