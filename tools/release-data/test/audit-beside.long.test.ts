@@ -17,6 +17,7 @@ const tables = { customers: { person: "id" }, orders: { person: "customer" }, li
 const ROWS = `insert into customers values (1), (2); insert into orders values (10, 1), (20, 2);
   insert into lines values (100, 10, 'evidence'), (200, 20, 'tea');
   update lines set item = item || '!'; delete from lines`;
+const FROM = "select number from sealane_audit.versions";
 const CUSTOMER = { person: "1", kind: "customers" };
 const ORDER = { kind: "orders" };
 
@@ -107,12 +108,11 @@ describe.concurrent("a hold of today's release", () => {
     expect(await evidenceIn(copy)).toBe(3);
   });
 
-  test("covers all events for earlier releases, if it says in a new column what it covers", async () => {
+  test("covers all events for earlier releases, if it has a query", async () => {
     const shop = await shopOf040();
     const audit = await shop.open({ tables });
     const last = await attachOf("0.5.0", await shop.session("owner"), { tables });
-    await audit.hold("case-12");
-    await shop.owner.query("alter table sealane_audit.holds add subject text default 'something new'");
+    await audit.hold("case-12", { select: `${FROM} where data->>'item' like 'evidence%'` });
     const cut = await cutOf(audit);
     for (const each of [shop.old, last]) {
       expect(await each.expire(cut)).toMatchObject({ expired: 0 });
@@ -157,7 +157,13 @@ test.concurrent.each(["0.5.0", "today's release"])(
     const [today, ...earlier] = await Promise.all([audit, old, last].map(seenBy));
     expect(today).toMatchObject({ report: { problems: 0 }, files: Array(3).fill({ isWhole: true }) });
     expect(today.histories).toHaveLength(5);
-    expect(earlier).toEqual([today, today]);
+    // They count such an erasure as an expiry.
+    const summed = ({ report: { erased, expired, ...report }, files, histories }) => ({
+      report: { ...report, removed: erased + expired },
+      files,
+      histories,
+    });
+    expect(earlier.map(summed)).toEqual([today, today].map(summed));
 
     // They still notice real tampering.
     await owner.query(`delete from sealane_audit.holes; delete from sealane_audit.packs where what = 'update';
@@ -182,4 +188,27 @@ test.concurrent("a running program of 0.3.0 destroys nothing, and gives no false
   await expect(old.check()).rejects.toThrow();
   await expect(fileOf(old)).rejects.toThrow();
   expect(await evidenceIn(shop)).toBe(1);
+});
+
+test.concurrent("a query finds and erases the events of release 0.3.0", async () => {
+  const shop = await newDatabase(SCHEMA);
+  const old = await attachOf("0.3.0", await shop.session("owner"), { tables });
+  await shop.app.query(ROWS);
+  await old.record({ what: "login", who: "ada", person: "1", data: { item: "evidence" } });
+  await old.flush();
+  const audit = await shop.open({ tables });
+  const selection = { select: `${FROM} where data->>'item' like $1`, values: ["evidence%"] };
+  const sql = selection.select.replace("number", `what, "table", version, person, who`);
+  expect(
+    (await shop.owner.query(`${sql} order by number, version desc`, selection.values)).rows.map(Object.values),
+  ).toEqual([
+    ["insert", "public.lines", "after", "10", "app"],
+    ["update", "public.lines", "before", "10", "app"],
+    ["update", "public.lines", "after", "10", "app"],
+    ["delete", "public.lines", "before", "10", "app"],
+    ["login", null, null, "1", "ada"],
+  ]);
+  expect(await audit.erase(selection)).toBe(4);
+  expect(await evidenceIn(shop)).toBe(0);
+  expect(await checked(audit, { full: true })).toMatchObject({ findings: [], erased: 4 });
 });
