@@ -20,6 +20,8 @@ const SETTINGS = `tables:
     person: customer
 `;
 
+const LIMIT = "Sealane does not know what else belongs to this person, so choose the events yourself with --select.";
+
 describe("sealane audit", () => {
   test("takes a database from attach to detach, and both verifiers agree on each file", async () => {
     const at = await newDirectory();
@@ -140,9 +142,11 @@ describe("sealane audit", () => {
     expect(await audit(0, "hold", "case", "--release", "--dry-run")).toContain("Only this hold keeps 5 events");
     await audit(0, "hold", "case", "--release");
     expect(await audit(0, "erase", "17", "--dry-run")).toBe(
-      'would erase 5 events of the kind "customers"\n  public.customers: 2 events\n  public.invoices: 3 events',
+      `would erase 5 events of the kind "customers"\n  public.customers: 2 events\n  public.invoices: 3 events\nsealane: ${LIMIT}`,
     );
-    expect(await audit(0, "erase", "17", "--who", "dpo")).toBe("erased 5 events");
+    const trial = JSON.parse(await audit(0, "erase", "17", "--dry-run", "--json"));
+    expect(trial).toMatchObject({ ok: true, isComplete: true, erased: 5, note: LIMIT });
+    expect(await audit(0, "erase", "17", "--who", "dpo")).toBe(`erased 5 events\nsealane: ${LIMIT}`);
     expect(await exported(0, ["--record"], ["--level", "recorded"])).toContain("5 erased");
     expect(await readFile(at(`${files - 1}.html`), "utf8")).not.toMatch(/Zoe Lind|secret\\/);
 
@@ -175,7 +179,7 @@ describe("sealane audit", () => {
     expect(await audit(1, "erase", "21")).toContain("To leave them, say --keep other-value");
     expect(await audit(2, "erase", "21", "--keep", "indirect")).toContain("Expected one of disputed");
     expect(await audit(0, "erase", "21", "--keep", "other-value", "--dry-run")).toMatch(
-      /^would erase 1 event .* leave 1/,
+      /^would erase 1 event .* leave at least 1/,
     );
     expect(await audit(0, "erase", "20")).toMatch(/^erased 2 events/);
     await psql("-c", "insert into customers values (30); insert into invoices values (3, null, 1)");

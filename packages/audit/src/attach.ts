@@ -21,7 +21,6 @@ import { declareRestore } from "./restoring/restore.js";
 import { INSTALL } from "./sql/install.js";
 import { SCHEMA_VERSION } from "./sql/tables.js";
 import { TRIES } from "./sql/watching.js";
-import { tablesOf, withKinds } from "./tables/status.js";
 import { oidOf, tableSql } from "./tables/table-names.js";
 import { mend } from "./tables/upkeep.js";
 
@@ -58,24 +57,13 @@ export async function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promi
     if (relay && !mayRelay)
       throw new AuditError("forbidden", 'this role is not among the "relays" of the log. Attach with relay: false');
     const { onWarning = warnProcess } = given;
-    if (install && mayRelay) {
-      await mend(log);
-      for (const { table, person, kindBy } of await withKinds(query, await tablesOf(query)))
-        if (kindBy === "guess") onWarning(guessWarning(table, person ?? ""));
-    }
+    if (install && mayRelay) await mend(log);
     for (const { advice } of restore?.undone ?? []) onWarning(safeText(`a restore has undone a decision. ${advice}`));
     return new Audit({ name, query, ledger }, options, restore);
   } catch (error) {
     if (!("ledger" in given)) ledger.close();
     return explainRefusal(error);
   }
-}
-
-function guessWarning(table: string, person: string): string {
-  const what = `the catalog does not prove which persons the column ${JSON.stringify(person)} of ${table} names`;
-  return safeText(
-    `${what}. Set "kind" for that table if one value always means one person. Otherwise \`erase\` refuses a value that other tables have too, and each value of a part of a primary key`,
-  );
 }
 
 /** `connect` gets all that is no option of the log, and so warns of a mistyped name. */

@@ -8,12 +8,16 @@ import type { Note } from "./log.js";
 import type { DryRun } from "./removing/removal.js";
 
 export interface Watched {
-  /** The column that says whose data a row is, for `erase`. Null says that a row is nobody's. */
+  /**
+   * The column that says whose data a row is. The log indexes it, so a query for an erasure or a
+   * hold finds its events quickly. Null says that a row is nobody's.
+   */
   readonly person?: string | null;
   /**
    * What those persons are, such as "customer". Tables with the same kind have the same persons.
    * Default: the table whose key the column is, or to which its foreign keys lead. If the catalog
-   * proves no such table, `attach` warns, and `erase` may refuse.
+   * proves no such table, the erasure of a person may refuse.
+   * @deprecated Only the erasure and the hold of a person need it. Select the events with a query.
    */
   readonly kind?: string;
   /** Columns that the log must not have, such as the hash of a password. They stay omitted. */
@@ -72,8 +76,8 @@ export interface CommonOptions extends AuditSettings {
   /** Gets each failure of the relay, which then tries again. Default: a warning of the process. */
   readonly onError?: (error: unknown) => void;
   /**
-   * Hears of each guessed kind and undone decision, of a history that may lack events, and of a
-   * file that has values which it does not list. Default: a warning of the process.
+   * Hears of each undone decision, of a history that may lack events, and of a file that has values
+   * which it does not list. Default: a warning of the process.
    */
   readonly onWarning?: (text: string) => void;
 }

@@ -23,7 +23,8 @@ describe.concurrent("without a guess", () => {
 
     await shop.app.query("create table payment_2 partition of payment default");
     await shop.open({ tables, onWarning: (text) => warnings.push(text) });
-    expect(warnings).toEqual([expect.stringMatching(/"customer_id" of public.payment .* Set "kind"/)]);
+    // A user who erases by query needs no kind, so only the erasure of a person asks for one.
+    expect(warnings).toEqual([]);
     expect(await erased(audit, "6", { kind: "customer" })).toEqual({
       code: "ambiguous",
       message: expect.stringMatching(/public.payment names. Set "kind"/),

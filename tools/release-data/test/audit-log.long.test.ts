@@ -152,7 +152,7 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   expect(await relay.status()).toMatchObject({ waiting: 0 });
   await expect((await opened("postgres", { install: false })).erase("17")).rejects.toMatchObject({ code: "no-log" });
   const audit = await opened("postgres", { tables });
-  expect(warnings).toEqual([expect.stringContaining("public.notes")]);
+  expect(warnings).toEqual([]);
   const leaks = "select from sealane_audit.tables join pg_proc on strpos(prosrc, settings->>'secret') > 0";
   expect((await database.query(leaks)).rows).toEqual([]);
   await database.exec("set role shop");

@@ -9,6 +9,7 @@ import { KEEPABLE } from "./keepable.js";
 import { type AuditFlags, countLines, noteOf, requireTyped, withAudit } from "./open.js";
 
 const SILENCE_MS_MAX = 10_000;
+const LIMIT = "Sealane does not know what else belongs to this person, so choose the events yourself with --select.";
 /** For these reasons, an erasure keeps events of the person for the next call. */
 const LEADING: readonly Left["why"][] = ["lead", "ownerless", "undeleted", "lost-link"];
 
@@ -45,8 +46,9 @@ export async function erasePerson(
     return { erasure, stillIn: await audit.tablesWith(person, kind).finally(() => clearTimeout(timer)) };
   });
   const { erased, isComplete } = erasure;
-  const json = { ok: isComplete && erased > 0, ...(dryRun && { dryRun }), ...erasure, stillIn };
+  const json = { ok: isComplete && erased > 0, ...(dryRun && { dryRun }), ...erasure, stillIn, note: LIMIT };
   if (flags.json === true) await io.printLine(JSON.stringify(json));
+  else io.warnLine(`sealane: ${LIMIT}`);
   if (stillIn.length > 0) {
     const what = `these tables still have rows of this person: ${visibleText(stillIn.join(", "))}`;
     const how = dryRun
@@ -55,7 +57,7 @@ export async function erasePerson(
     io.warnLine(`sealane: ${what}. ${how}.`);
   }
   if (!isComplete)
-    throw new CliError(`the erasure ${dryRun ? "would not be" : "is not"} complete: other events may be this person's`);
+    throw new CliError(`the erasure ${dryRun ? "would leave" : "has left"} events that may be this person's`);
   // A mistyped person must not look like an erasure.
   if (erased === 0) {
     const how = "Check the value and its kind, unless an earlier call has erased this person";
@@ -67,7 +69,9 @@ function erasureLines({ kind, erased, tables, left, isComplete }: Erasure, dryRu
   const ofKind = dryRun && kind !== null ? ` of the kind ${JSON.stringify(kind)}` : "";
   const done = `${dryRun ? "would erase" : "erased"} ${counted(erased, "event")}${ofKind}`;
   const others = left.reduce((sum, { events }) => sum + events, 0);
-  const amount = left.some(({ events }) => events === 0) ? "other events" : counted(others, "other event");
+  const amount = left.some(({ events }) => events === 0) 
+    ? "other events"
+    : `at least ${counted(others, "other event")}`;
   const rest = left.length === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${amount}`;
   const hasMore = dryRun || left.some(({ why, events }) => LEADING.includes(why) && events > 0);
   const leftLines = left.flatMap((each) => {

@@ -34,10 +34,9 @@ export async function printStatus(io: Io, flags: AuditFlags): Promise<void> {
 
 export function statusLines({ log, recorded, waiting, oldest, isGuarded, tables, holds }: Status): string[] {
   const tableLines = tables.map(({ table, state, omit, person, kind, kindBy }) => {
-    const ofPerson =
-      person === null
-        ? []
-        : [`person ${nameText(person)} of the kind ${nameText(kind ?? "")}${kindBy === "guess" ? " (a guess)" : ""}`];
+    // A guessed kind matters only to `erase PERSON`, which says what to set.
+    const ofKind = kindBy === "guess" ? "" : ` of the kind ${nameText(kind ?? "")}`;
+    const ofPerson = person === null ? [] : [`person ${nameText(person)}${ofKind}`];
     return `  ${table}: ${[state, ...ofPerson, ...(omit.length > 0 ? [`omits ${omit.map(nameText).join(" ")}`] : [])].join(", ")}`;
   });
   return [

@@ -20,7 +20,7 @@ export const FINDINGS_MAX = 1_000;
  *   for an erased row.
  * - `unwatched`: it has no working trigger now.
  * - `unread`: it could not be compared, or its baseline is not done.
- * - `unerasable`: the column of its `person` is gone, so its new events cannot be erased.
+ * - `unerasable`: the column of its `person` is gone, so its new events name no person.
  *
  * About a decision that a restore has undone. `erase` and `expire` refuse while there is one:
  * - `hold`: a hold is lost, or a released one is back. Make it again, or release it.

@@ -1,4 +1,4 @@
-/** Takes the content out of the events of one person, and names all that it leaves. */
+/** Takes the content out of the events that name one person. This folder is frozen (README.md). */
 
 import { setTimeout as delay } from "node:timers/promises";
 import { safeText } from "@sealane/wire";
@@ -26,6 +26,7 @@ import { judgeFor, verdictOn } from "./verdicts.js";
 const OPEN_WAIT_MS = 3_000;
 const OPEN_POLL_MS = 50;
 
+/** @deprecated Select the events with a query, as in `audit.erase({ select, values })`. */
 export interface EraseOptions extends Note, DryRun {
   /** What the person is, such as "customers". You need it if the value could name several. */
   readonly kind?: string;
@@ -39,14 +40,21 @@ export interface EraseOptions extends Note, DryRun {
   readonly onReport?: (erasure: Erasure) => void;
 }
 
+/**
+ * What the erasure of a person has done. Sealane does not know what else belongs to that person.
+ * @deprecated Select the events with a query, as in `audit.erase({ select, values })`.
+ */
 export interface Erasure {
   /** The kind of person that was erased. It is null if no event has a kind. */
   readonly kind: string | null;
   readonly erased: number;
   readonly tables: readonly TableCount[];
-  /** The events that still have this value, and those that the log cannot judge. */
+  /** The events that it has noticed and left. The person may have others. */
   readonly left: readonly Left[];
-  /** Whether no event is left that may be this person's, apart from those that the caller keeps. */
+  /**
+   * Whether no entry of `left` has `mayBeOwn`. Despite its name, it does not say that the log has
+   * nothing more about the person.
+   */
   readonly isComplete: boolean;
 }
 

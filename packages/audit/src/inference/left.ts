@@ -1,4 +1,4 @@
-/** What `erase` has left, and why. */
+/** The events that `erase` has noticed and left, and why. The person may have others. */
 
 import { type TableCount, Tally } from "../removing/removal.js";
 import type { Kinds } from "./kinds.js";
@@ -94,11 +94,12 @@ export const KEEPABLE = [
   "lost-link",
 ] as const satisfies readonly Left["why"][];
 
+/** @deprecated Select the events with a query, as in `audit.erase({ select, values })`. */
 export interface Left extends TableCount {
   /** It is 0 if the events were not counted. */
   readonly events: number;
   readonly why: keyof typeof REASONS;
-  /** Whether they are, or may be, events of this person. The erasure is then not complete. */
+  /** Whether they are, or may be, events of this person. `erase` then throws `incomplete`. */
   readonly mayBeOwn: boolean;
   /** The reason in words, and what to do. */
   readonly advice: string;

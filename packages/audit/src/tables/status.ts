@@ -25,8 +25,9 @@ export interface TableStatus {
   readonly person: string | null;
   readonly kind: string | null;
   /**
-   * Who says that kind. `erase` refuses while its result depends on a guess. It is absent without a
-   * person, for a table that is no longer watched, and until a log of release 0.4.0 is migrated.
+   * Who says that kind. It is absent without a person, for a table that is no longer watched, and
+   * until a log of release 0.4.0 is migrated.
+   * @deprecated Only the erasure of a person needs it, which refuses if it would depend on a guess.
    */
   readonly kindBy?: "catalog" | "settings" | "guess";
 }
@@ -84,7 +85,7 @@ export async function backlogOf(
 }
 
 /** Replaces the label of each table's events by its kind. */
-export async function withKinds<Row extends TableStatus & { id: number | null }>(
+async function withKinds<Row extends TableStatus & { id: number | null }>(
   query: Query,
   tables: readonly Row[],
 ): Promise<readonly Row[]> {
