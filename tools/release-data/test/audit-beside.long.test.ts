@@ -212,3 +212,14 @@ test.concurrent("a query finds and erases the events of release 0.3.0", async ()
   expect(await evidenceIn(shop)).toBe(0);
   expect(await checked(audit, { full: true })).toMatchObject({ findings: [], erased: 4 });
 });
+
+test("the owner of a table can name its trigger's function after `attach` on a log of 0.5.0", async () => {
+  const shop = await newDatabase(SCHEMA);
+  await (await attachOf("0.5.0", await shop.session("owner"), { tables })).baseline();
+  const named = () => shop.app.query("select 'sealane_audit.note_1'::regproc");
+  await expect(named()).rejects.toMatchObject({ code: "42501" });
+  const audit = await shop.open({ tables });
+  await named();
+  await expect(shop.app.query("table sealane_audit.events")).rejects.toMatchObject({ code: "42501" });
+  expect((await checked(audit)).findings).toEqual([]);
+});

@@ -69,7 +69,7 @@ function erasureLines({ kind, erased, tables, left, isComplete }: Erasure, dryRu
   const ofKind = dryRun && kind !== null ? ` of the kind ${JSON.stringify(kind)}` : "";
   const done = `${dryRun ? "would erase" : "erased"} ${counted(erased, "event")}${ofKind}`;
   const others = left.reduce((sum, { events }) => sum + events, 0);
-  const amount = left.some(({ events }) => events === 0) 
+  const amount = left.some(({ events }) => events === 0)
     ? "other events"
     : `at least ${counted(others, "other event")}`;
   const rest = left.length === 0 ? "" : `, and ${dryRun ? "leave" : "left"} ${amount}`;

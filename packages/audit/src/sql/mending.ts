@@ -28,12 +28,22 @@ export const MENDING = `
   $$;
   create function sealane_audit.relation_of(t tables) returns oid language sql stable as $$
     select case when t.settings->>'place' = place() then (select oid from pg_class where oid = (t.settings->>'oid')::oid)
-      else coalesce((select min(tgrelid) from pg_trigger where tgname = trigger_name(t.id) and tgparentid = 0),
+      -- A tool such as pg-osc copies the trigger to another table, so the name decides between the two.
+      else coalesce((select tgrelid from pg_trigger where tgname = trigger_name(t.id) and tgparentid = 0
+          order by tgrelid is distinct from table_named(t.settings->>'table'), tgrelid limit 1),
         table_named(t.settings->>'table')) end
   $$;
 
-  -- The triggers that are missing or off. "A" means that session_replication_role cannot stop them.
-  -- Each partition can be truncated alone. Without its trigger, its new file shows that.
+  -- Further triggers with the function of this table. One that fires twice, or before a write that
+  -- it then prevents, would make events of changes that have not happened.
+  create function sealane_audit.strays(rel oid, which int) returns table (part regclass, name text) language sql stable as $$
+    select part, tgname from parts_of(rel) join pg_trigger on tgrelid = part
+    where tgfoid = function_of(which) and tgparentid = 0
+      and (tgname, tgtype) not in ((trigger_name(which), 29), (trigger_name(which) || '_truncate', 32))
+  $$;
+
+  -- The triggers that are missing, off or stray. "A" means that session_replication_role cannot stop
+  -- them. Each partition can be truncated alone. Without its trigger, its new file shows that.
   create function sealane_audit.lacking(rel oid, which int) returns table (part regclass, name text, is_needed boolean)
   language sql stable as $$
     select part, trigger_name(which) || suffix, suffix = '' or part = rel
@@ -41,6 +51,7 @@ export const MENDING = `
     where (suffix = '' or kind <> 'f') and not exists (
       select from pg_trigger where tgrelid = part and tgname = trigger_name(which) || suffix and tgenabled = 'A'
         and tgfoid = function_of(which) and tgqual is null and tgattr = '' and tgtype = case suffix when '' then 29 else 32 end)
+    union all select part, name, true from strays(rel, which)
   $$;
 
   create function sealane_audit.inspect(rel oid, which int) returns jsonb language sql stable as $$
@@ -51,6 +62,7 @@ export const MENDING = `
       ) as parts (below) where below >= 16384
     ) select jsonb_build_object(
       'relation', concat_ws(' ', place(), rel),
+      'owner', (select pg_get_userbyid(relowner) from pg_class where oid = rel),
       'function', (select xmin::text from pg_proc where oid = function_of(which)),
       'guard', (select xmin::text from pg_event_trigger where evtname = 'sealane_audit' and evtenabled = 'A'),
       'triggers', (select jsonb_object_agg(concat_ws(' ', part, tgname), concat_ws(' ', t.oid, t.xmin))
@@ -145,6 +157,10 @@ export const MENDING = `
       perform write_function(which, s, source);
     end if;
     if is_broken then
+      for lack in select * from strays(rel, which) loop
+        perform lock_briefly(lack.part, 'access exclusive', tries);
+        execute format('drop trigger %I on %s', lack.name, lack.part);
+      end loop;
       execute format('create or replace trigger %I after insert or update or delete on %s
                       for each row execute function note_%s()', trigger_name(which), rel, which);
     end if;
@@ -184,6 +200,8 @@ export const MENDING = `
       seen = case when is_broken then inspect(rel, which)
         else found_now || jsonb_build_object('function', inspect(rel, which)->'function') end
     where id = which;
+    perform admit_owner(found_now->>'owner');
+    if t.seen->'owner' <> found_now->'owner' then perform dismiss_owner(t.seen->>'owner'); end if;
   end $$;
 
   create function sealane_audit.finish(t tables, action text, since text) returns void language plpgsql
@@ -198,6 +216,7 @@ export const MENDING = `
     if action = 'drop' and not exists (select from pg_locks where pid = pg_backend_pid()
       and relation = (t.settings->>'oid')::oid and mode = 'AccessExclusiveLock') then perform unsign(told); end if;
     delete from causes where table_id = t.id;
+    perform dismiss_owner(t.seen->>'owner');
     update tables set is_mending = false where id = t.id;
   end $$;
 

@@ -207,6 +207,35 @@ export const WATCHING = `
     end if;
   end $$;
 
+  -- Whether this role could read or change anything in the log, if it may use the schema.
+  create function sealane_audit.has_rights(who oid) returns boolean language sql stable as $$
+    select exists (
+        select from pg_class where relnamespace = 'sealane_audit'::regnamespace and relkind in ('r', 'v')
+          and (has_any_column_privilege(who, oid, 'select, insert, update') or has_table_privilege(who, oid, 'delete, truncate, trigger')))
+      or exists (
+        select from pg_proc where pronamespace = 'sealane_audit'::regnamespace and prosecdef
+          and prorettype not in ('trigger'::regtype, 'event_trigger'::regtype) and has_function_privilege(who, oid, 'execute'))
+  $$;
+
+  -- A tool such as pg-osc makes the triggers of a table again, so its owner must be able to name
+  -- their function. That takes only the use of the schema. It is not granted if it would bring other
+  -- rights to life, such as those of a former relay from whom somebody has revoked only the schema.
+  create function sealane_audit.admit_owner(who name) returns void language plpgsql as $$
+  begin
+    if has_schema_privilege(who, 'sealane_audit', 'usage') or exists (
+      select from pg_roles where pg_has_role(oid, who, 'usage') and not has_schema_privilege(oid, 'sealane_audit', 'usage') and has_rights(oid))
+    then return; end if;
+    execute format('grant usage on schema sealane_audit to %I', who);
+  end $$;
+
+  -- A role that keeps a right could not be dropped. Writers, relays and readers keep theirs.
+  create function sealane_audit.dismiss_owner(who name) returns void language plpgsql as $$
+  begin
+    if exists (select from pg_roles where rolname = who and not has_rights(oid))
+      and not exists (select from tables where ended is null and seen->>'owner' = who)
+    then execute format('revoke usage on schema sealane_audit from %I', who); end if;
+  end $$;
+
   -- Neither kind of role can change an event or a setting.
   create function sealane_audit.allow(grantee name, may_relay boolean) returns void language plpgsql ${OWN_PATH} ${SHORT_WAITS} as $$
   begin
