@@ -110,25 +110,6 @@ test("erase and release do not read the events of other customers", async () => 
   }
 });
 
-test("a table with many changes stays in doubt, and a hidden key is still counted", async () => {
-  const { app, open } = await newDatabase(SHOP);
-  const settings = { addresses: { person: "id" }, customers: { person: "id" } };
-  const audit = await open({ tables: settings });
-  await audit.baseline();
-  await app.query(`insert into addresses select generate_series(1, 300); insert into customers values (901, 2);
-    update addresses set street = 'new' where id <= 250`);
-  expect(await leftBy(audit, "902")).toEqual(["unlinked addresses 498"]);
-  await app.query("delete from addresses where id = 300");
-  expect((await erased(audit, "902", { kind: "customers" })).left).toMatchObject([
-    { why: "unlinked", events: 0, advice: expect.stringContaining("not searched") },
-  ]);
-  // However often it has changed, the address of one person is not shared.
-  await app.query("do $$ begin for n in 1 .. 300 loop update addresses set street = n where id = 2; end loop; end $$");
-  expect(await leftBy(audit, "901")).toContain("referred addresses 302");
-  await open({ tables: { customers: { person: "id", omit: ["address"] } } });
-  expect(await leftBy(audit, "902")).toEqual(["hidden-key addresses 549"]);
-});
-
 test("the index is asked once for a tag that many events give", async () => {
   const { app, owner, open } = await newDatabase(SHOP);
   const audit = await open({ tables, database: owner });

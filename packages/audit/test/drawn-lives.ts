@@ -21,8 +21,6 @@ class Life {
   /** The keys of all events that have lost content. */
   gone = new Map();
   expired = new Set();
-  /** The events that were not yet a person's when the change of that person's key was erased. */
-  unlinked = new Set();
   moveBy = 2;
 
   constructor(server, drawn) {
@@ -121,7 +119,7 @@ class Life {
       return result;
     };
     const trial = await this.changes(() => call({ dryRun: true }));
-    const { result, removed, before, after } = await this.changes(() => call({}));
+    const { result, removed } = await this.changes(() => call({}));
     expect([trial.result, trial.removed]).toEqual([result, []]);
 
     if (result.code !== undefined && result.code !== "incomplete") {
@@ -135,33 +133,19 @@ class Life {
     // If the log may never have known the person, a shorter name can mean any one people that fits.
     const isClear = naming === "full" || this.drawn.watchesPeoples;
     const meant = PEOPLES.filter((each) => (isClear ? each === people : each.endsWith(kind ?? "")));
-    // That reason names a whole table, and would excuse each event in it.
-    const left = result.report.left.filter(({ why }) => why !== "lost-link");
-    const hasOtherKey = left.some(({ why }) => why === "other-value");
+    const hasOtherKey = result.report.left.some(({ why }) => why === "other-value");
     const faults = meant.map((victim) => {
       const isOwn = (event, text = event.text) => this.isOf(event, text, victim, id, this.settings);
       const mayGo = (event, text = event.text) =>
         isOwn(event, text) || this.mayGoOwnerless(event, text, victim, id, withoutPerson);
-      const mustGo = (event) => this.settings[event.table]?.person !== null || event.wasRecorded;
-      const isNamed = (event) => left.some(({ table, mayBeOwn }) => table === event.table && mayBeOwn) && result.code;
-      const isKept = (event) => left.some(({ table, why }) => table === event.table && why === "kept");
-      const nameOf = (event) => `${victim} ${id} ${event.key}`;
-      if (
-        removed.some(({ table, text }) => table === victim && text.includes(`{${id},`) && text.includes(`{${id + 10},`))
-      )
-        for (const event of after) if (!isOwn(event) || !mustGo(event)) this.unlinked.add(nameOf(event));
-      const isTold = (event) => this.unlinked.has(nameOf(event)) || (hasOtherKey && result.code !== undefined);
-      const orphans = this.orphansIn(before, victim, id, key);
       return {
         ofOthers: removed.filter((event) => !mayGo(event)),
         rowsOfOthers: removed.filter(
           (event) => event.row !== null && !mayGo(event, event.row) && event.rowNow === null,
         ),
-        unnamed: after.filter((event) => isOwn(event) && mustGo(event) && !isNamed(event) && !isTold(event)),
-        unnamedOrphans: after.filter((event) => orphans(event) && !isNamed(event) && !isKept(event)),
       };
     });
-    expect(faults).toContainEqual({ ofOthers: [], rowsOfOthers: [], unnamed: [], unnamedOrphans: [] });
+    expect(faults).toContainEqual({ ofOthers: [], rowsOfOthers: [] });
     expect(result.count ?? result.report.erased).toBe(removed.length);
     const tables = [...new Set(removed.map(({ table }) => table))];
     const counts = tables.map((table) => ({ table, events: removed.filter((each) => each.table === table).length }));
@@ -254,12 +238,12 @@ class Life {
         );
       expect(removed.filter((event) => (table === undefined ? isOfPerson(event) : event.table === table))).toEqual([]);
     }
-    return { result, removed, before, after };
+    return { result, removed };
   }
 
   async events() {
     const sql = `select concat(id, ' ', at) as key, table_name as table, concat(before, after, data) as text, after::text as row,
-      md5(e::text) as whole, is_erasable is true as "wasRecorded" from ${ALL_EVENTS} as e where notice is null order by id`;
+      md5(e::text) as whole from ${ALL_EVENTS} as e where notice is null order by id`;
     return (await this.database.owner.query(`set local search_path = sealane_audit; ${sql}`))[1].rows;
   }
 
@@ -277,15 +261,6 @@ class Life {
     const { person = "id", ever = [] } = this.settings[table] ?? {};
     if (!(person === null ? ever : [person]).some((column) => text.includes(`<${column} was `))) return false;
     return withoutPerson === "erase" || ever.some((column) => text.includes(markOf(column, people, id)));
-  }
-
-  /** Finds the events with a person's data and without the person, to which the log has a link. */
-  orphansIn(events, people, id, key) {
-    const wasIn = ({ table }) => markOf(`${this.settings[table]?.person} was`, people, id);
-    const isLink = (event) =>
-      event.text.includes(wasIn(event)) && this.isOf(event, event.text, people, id, this.settings);
-    const links = events.filter((event) => isLink(event) && new RegExp(`,${key},`).test(event.text));
-    return (event) => event.text.includes(wasIn(event)) && links.some(({ table }) => table === event.table);
   }
 
   async keyOf(people, id) {

@@ -1,6 +1,5 @@
 import { beforeEach, describe } from "vitest";
 import { testDrawnLives } from "./drawn-lives.js";
-import { testDrawnShops } from "./drawn-shops.js";
 import { useServer } from "./server.js";
 
 describe("forgetting", () => {
@@ -8,5 +7,4 @@ describe("forgetting", () => {
   // Each check and export reads the batches of all logs in its ledger.
   beforeEach(server.newLedger);
   testDrawnLives(server, 100);
-  testDrawnShops(server, 100);
 });

@@ -51,7 +51,7 @@ export function useServer(isConcurrent = false) {
     await run("psql", "postgres", "-c", `create database ${name} owner app ${clauses}`);
     const closing: (() => Promise<unknown>)[] = [];
     const closeAll = async () => {
-      for (const close of closing.toReversed()) await close();
+      for (const close of closing.splice(0).toReversed()) await close();
     };
     if (isConcurrent) atEnd.push(closeAll);
     else onTestFinished(closeAll);
@@ -80,7 +80,7 @@ export function useServer(isConcurrent = false) {
     }
     const [app, owner] = [await session(), await session("owner")];
     await app.query(schema);
-    return { name, app, owner, session, open };
+    return { name, app, owner, session, open, close: closeAll };
   }
 
   /** Loads a dump into a new database. */
