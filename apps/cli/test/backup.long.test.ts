@@ -131,8 +131,9 @@ test("restores a service up to a transaction, and says before what is lost", asy
 
   const io = new FakeIo();
   const ended = run([...restore, "--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"], io);
-  await expect.poll(() => io.out.length > 0 || io.err.length > preview.out.length).toBe(true);
-  expect(io.err).toEqual(preview.out.map((line) => `sealane: ${line}`));
+  await expect.poll(() => io.out.length > 0 || io.err.length > preview.out.length + 1).toBe(true);
+  const open = expect.stringContaining("confirm this with --public");
+  expect(io.err).toEqual([open, ...preview.out.map((line) => `sealane: ${line}`)]);
   const now = ["--url", JSON.parse(io.out[0] ?? "").apiUrl, "--service-cert", join(restored, "service.pem")];
   expect(await command(["get", "kept-3", ...now])).toMatchObject({ code: 0, out: ['{"line":2}'] });
   expect(await command(["get", "regretted-1", ...now])).toMatchObject({ code: 1 });

@@ -212,6 +212,48 @@ test("a log stays closed after a recovery and after a restore, also one to its t
   await expectClosed((await begin(["start", "--data-dir", at("folder"), ...listen()]).advice("join"))[2] ?? "");
 });
 
+test("a folder's backup gets ports only with a choice, or with a warning as in release 0.5.0", async () => {
+  const { at, moveKeys } = await newFolder();
+  const folder = await open(at("ledger"), { backup: at("backup") });
+  await folder.close();
+  const secrets = ["--secrets", at("secrets"), "--service-cert", at("ledger/service.pem")];
+  await ok(
+    "ledger",
+    "recover-secrets",
+    at("backup"),
+    "--encryption-key",
+    at("ledger/recovery-key.pem"),
+    "--out",
+    at("secrets"),
+  );
+  await moveKeys();
+  const key = ["--key", at("recovery-key.pem")];
+  const restore = (name: string) => [
+    "restore",
+    at("backup"),
+    "--data-dir",
+    at(name),
+    ...nextApi(),
+    "--node",
+    `${HOST}:0`,
+  ];
+  const choice = /everybody who reaches .* --app sealane\/log, or confirm this with --public/;
+  for (const more of [[], ["--dry-run"], ["--app", "records"]])
+    expect(await command([...restore("refused"), ...key, ...more])).toMatchObject({
+      code: 1,
+      err: expect.stringMatching(choice),
+    });
+  await expectClosed((await begin([...restore("log"), ...key, "--app", "sealane/log"]).advice("join"))[2] ?? "");
+  for (const [name, ...flags] of [
+    ["public", ...key, "--public"],
+    ["as before", ...secrets],
+  ]) {
+    const node = begin([...restore(name), ...flags, "--json"]);
+    await node.until("apiUrl");
+    expect(choice.test(node.said()), name).toBe(name === "as before");
+  }
+});
+
 test("a log that `found` has made starts as a log with its settings", async () => {
   const at = await newDirectory();
   const places = ["--hosts", `${HOST},${HOST},${HOST}`, "--node-port", "19000", "--api-port", "19100"];

@@ -8,7 +8,7 @@ import type { RestoreService } from "@sealane/node";
 import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
 import { type Command, Option } from "commander";
-import { checkApp, guardedApp, LOG_APP } from "../app.js";
+import { checkApp, guardedApp, LOG_APP, RECORDS_APP } from "../app.js";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { CliError, usageError } from "../cli-error.js";
 import type { Input } from "../inputs.js";
@@ -102,6 +102,7 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
     if (!isFolder)
       await checkApp(flags.app, { files: service.backup, last: service.plan.last.seqno, keys: ledgerSecrets });
   }
+  const nodeFlags = isFolder ? flags : await keepingGate(io, flags, service, parts !== undefined);
   // The place may be the directory of a node.
   const { knownLoss, unknownLoss } = await import("../ledger/recovery-plan.js");
   const lost =
@@ -115,7 +116,7 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   }
   if (dryRun === true && hasTarget) await requireUnused(flags.dataDir, isFolder);
   if (dryRun === true || preview === true) return;
-  if (!isFolder) return runNode(io, await keepingGate(flags, service), async () => service);
+  if (!isFolder) return runNode(io, nodeFlags, async () => service);
   const { CERTIFICATES_FILE, restoreFolder } = await import("../ledger/restore-folder.js");
   const wasServed = await restoreFolder(flags.dataDir, service, parts, services);
   const hasLater = service.plan.last.seqno < service.plan.backedUp.seqno || (to !== undefined && service.plan.damage);
@@ -129,13 +130,33 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   for (const line of json === true ? [JSON.stringify({ dataDir: flags.dataDir })] : done) await io.printLine(line);
 }
 
-/** A log that goes back to its time as a folder loses the entry that has switched its gate on. */
-async function keepingGate(flags: RestoreFlags, { backup, plan }: RestoreService): Promise<RestoreFlags> {
-  if (flags.to === undefined || guardedApp(flags.app) !== undefined) return flags;
-  const { isServedLog } = await import("@sealane/node/embedded/internal");
-  // The entries after `--to` may be the damaged ones.
-  const isLog = await isServedLog({ files: backup, last: plan.backedUp.seqno }).catch(() => false);
-  return isLog ? { ...flags, app: LOG_APP } : flags;
+/**
+ * Keeps a restore from opening a ledger to everybody by accident. A log that goes back to its time
+ * as a folder loses the entry that has switched its gate on, and a folder has never had one.
+ * @param wasFolder - Whether a recovery file opens the backup. Release 0.5.0 took none, so only
+ * such a restore may be refused.
+ */
+async function keepingGate(
+  io: Io,
+  flags: RestoreFlags,
+  { backup, plan }: RestoreService,
+  wasFolder: boolean,
+): Promise<RestoreFlags> {
+  if (guardedApp(flags.app) !== undefined) return flags;
+  const { recordedAppAt } = await import("@sealane/node/embedded/internal");
+  const appAt = ({ seqno }: TxId): Promise<string | undefined> => recordedAppAt({ files: backup, last: seqno });
+  // The entries after `--to` may be the damaged ones. The restore itself reports any other damage.
+  const app = await appAt(plan.backedUp).catch(() => appAt(plan.last).catch(() => undefined));
+  if (app === LOG_APP) return flags.to === undefined ? flags : { ...flags, app: LOG_APP };
+  if (flags.public === true || flags.attestation !== undefined) return flags;
+  // The node refuses a ledger of another application, unless `--app records` asks for the default.
+  if (flags.app === undefined && (app ?? RECORDS_APP) !== RECORDS_APP) return flags;
+  const what = "everybody who reaches its ports can read and write its records";
+  const how = `Demand API keys with --app ${LOG_APP}, or confirm this with --public`;
+  if (wasFolder) throw new CliError(`this backup ends while its ledger was a folder. As a service, ${what}. ${how}`);
+  if (flags.dryRun !== true && flags.preview !== true)
+    io.warnLine(`sealane: the restored service has the default application, so ${what}. ${how}.`);
+  return flags;
 }
 
 /** Finds the secrets that open the backup, and the certificate that says whose it must be. */

@@ -7,7 +7,7 @@ import { holding } from "@sealane/ledger/internal";
 import { parseSnapshotName, readSnapshot } from "@sealane/ledger/snapshot";
 import type { App } from "../app/app.js";
 import { claimOf } from "../app/app-claim.js";
-import { LOG_APP, mayRun, OF_SEALANE, otherAppText, ownerOf, recordedApp } from "../app/ownership.js";
+import { mayRun, OF_SEALANE, otherAppText, ownerOf, recordedApp } from "../app/ownership.js";
 import { DataDir } from "./directory/data-dir.js";
 import { requireSameApp } from "./directory/growing.js";
 import { survey } from "./directory/survey.js";
@@ -50,9 +50,9 @@ export async function requireOwnLedger(app: App | undefined, { files, last, keys
   throw new NodeError("other-app", otherAppText("The ledger", owner, claim.name));
 }
 
-/** Whether the ledger is that of a served log at its entry `last`. */
-export async function isServedLog({ files, last }: Omit<DryRun, "keys">): Promise<boolean> {
-  return recordedApp(await holding(files, (held) => outlineOf(held, last, undefined))) === LOG_APP;
+/** The application that the ledger names at its entry `last`. Before 0.6.0, none was recorded. */
+export async function recordedAppAt({ files, last }: Omit<DryRun, "keys">): Promise<string | undefined> {
+  return recordedApp(await holding(files, (held) => outlineOf(held, last, undefined)));
 }
 
 /** The state at `last`, with only the first keys of each map, and only the values of Sealane. */
