@@ -128,7 +128,17 @@ test("a report fails while the authority does, and never goes without in silence
   const env = { SEALANE_URL: await setting() };
   const exported = await sealane(["proof", "export", "--from", "2020-01-01", "--out", at("lacking")], { env });
   expect(exported).toMatchObject({ code: 1, stdout: "", stderr: expect.stringMatching(why) });
+  const local = (name: string, ...more: string[]) =>
+    sealane(["proof", "export", "--from", "2020-01-01", "--out", at(name), "--data-dir", at("ledger"), ...more]);
+  const asUser = ["--user-api-key", at("ledger/setting.txt")];
+  expect(await local("local lacking", ...asUser)).toMatchObject({
+    code: 1,
+    stdout: "",
+    stderr: expect.stringMatching(why),
+  });
   authority.answer = authority.reply;
+  expect(await local("local", ...asUser)).toMatchObject({ code: 0, stderr: "" });
+  expect(await check(await readFile(at("local"), "utf8"))).toMatchObject({ result: "proven" });
   expect(await check(await textOf(ledger.report()))).toMatchObject({ result: "proven" });
   await expect(ledger.backupStatus()).rejects.toThrow(TypeError);
 
@@ -144,6 +154,11 @@ test("a report fails while the authority does, and never goes without in silence
   await ledger.append(3);
   const before = authority.requests;
   expect([(await node.stop()).code, authority.requests]).toEqual([0, before + 1]);
+
+  // As a folder, it has nobody to get a time stamp.
+  await use({}, "unstamped");
+  const stderr = expect.stringMatching(/no time stamp for its last entries.* is written, but without time stamps/);
+  expect(await local("folder")).toMatchObject({ code: 1, stdout: "", stderr });
   node = await serve("--timestamp-url", "none");
   await ledger.append(4);
   heard.length = 0;

@@ -26,6 +26,8 @@ export interface WitnessFlags {
   readonly checkpoints: string | OwnLog;
   /** Nobody has asked for them, so a file without any is no failure. */
   readonly isOptional?: boolean;
+  /** The folder was served with an authority, so a file fails without its last time stamp. */
+  readonly needsStamp?: boolean;
   readonly waitMs: number;
   /** Whether the command waits for a time stamp. */
   readonly awaitsStamp?: boolean;

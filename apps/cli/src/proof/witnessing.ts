@@ -114,6 +114,10 @@ async function withWitnesses(io: Io, content: () => FileContent, witnessing: Wit
     : await readNote(log);
   const chosen = await chooseTimestamps(content(), log, note);
   const { timestamps: stamps } = chosen;
+  if (flags.needsStamp === true && !chosen.isStamped)
+    throw new CliError(
+      "this log has a time-stamp authority, but no time stamp for its last entries. Serve it with `sealane start`, and give this command an API key",
+    );
   if (policy === undefined && stamps.length === 0) {
     if (flags.isOptional !== true || typeof flags.checkpoints !== "string")
       throw new CliError("the log has no time stamp for these entries yet");
