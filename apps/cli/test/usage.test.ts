@@ -111,6 +111,11 @@ test.each(COMMANDS)("sealane %s --help has an example, and a wrong flag is an er
   expect(wrong).toMatchObject({ code: 2, out: [], err: expect.stringMatching(ONE_LINE) });
 });
 
+test("the help of `user add` says when the command makes an API key", async () => {
+  const { out } = await command(["user", "add", "--help"]);
+  expect(out.join(" ").replace(/\s+/g, " ")).toContain("a missing file is created with a new key");
+});
+
 test("sealane --help lists all commands", async () => {
   const { out } = await command(["--help"]);
   for (const name of COMMANDS) expect(out.join("\n")).toContain(`\n  ${name.split(" ")[0]} `);

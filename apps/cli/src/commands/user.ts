@@ -50,7 +50,7 @@ export function addUser(program: Command, io: Io): void {
     .option("--certificate <file>", "the certificate that the user shows in TLS, in PEM; repeat it for several", paths)
     .option(
       "--api-key <file>",
-      "a file with the user's API key. The command makes the file if there is none. In a log, it gets a whole setting (default: USER.setting.txt)",
+      "the file with the user's API key; a missing file is created with a new key. In a log, that file gets a whole setting (default: USER.setting.txt)",
       paths,
     );
   addVote(io, add, async (id: string, options: AddOptions) => {
