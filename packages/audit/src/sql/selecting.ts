@@ -12,7 +12,9 @@ import { OWN_PATH } from "./settings.js";
 const TRIMMED = "sealane_audit.trimmed";
 /** The triggers of release 0.3.0 wrote this before the log was migrated, or afterwards. */
 const IS_OF_030 = `(e.digest is not null or (e.kind is null and e.data ^@ '{"table" : ') is true)`;
-const IS_SHOWN = `e.notice is null and coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head}`;
+/** Without `case`, the planner would expect a few such events, and read all numbers for each. */
+const shownIf = (condition: string): string =>
+  `case when e.notice is null and ${condition} then coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head} end`;
 
 /** See the invariant in forgetting.ts. */
 export const HOLD_COLUMNS = `
@@ -114,8 +116,8 @@ export const SELECTING = String.raw`
 export const VIEW = `
   create or replace view sealane_audit.versions as
   with numbers as not materialized (
-    select base + n as number, id, (base + n <@ (select nullif(current_setting('${TRIMMED}', true), '')::int8multirange)) is true as is_trimmed
-    from (select last - cardinality(ids) as base, ids from batches offset 0) as b, unnest(ids) with ordinality as one (id, n)
+    select base + n as number, ids[n] as id, (base + n <@ (select nullif(current_setting('${TRIMMED}', true), '')::int8multirange)) is true as is_trimmed
+    from (select last - cardinality(ids) as base, ids[:] from batches offset 0) as b, generate_subscripts(ids, 1) as n
   ), known as materialized (
     select id, settings->>'table' as name, array(
       select (select c->>'name' from jsonb_array_elements(settings->'columns') as c where (c->>'slot')::int = slot)
@@ -132,14 +134,14 @@ export const VIEW = `
     join known as t on t.id = coalesce(s.successor, e.table_id)
     left join (values ('before'), ('after')) as side (version)
       on case side.version when 'before' then e.before is not null and not is_trimmed else e.after is not null end
-  where ${IS_SHOWN}
+  where ${shownIf("e.table_id is not null")}
   union all
   select n.number, e.at, e.what, null, null, null, as_jsonb(e.data), e.persons[1], e.kind, coalesce(e.who, e.login)
-  from numbers as n join events as e using (id) where e.table_id is null and not ${IS_OF_030} and ${IS_SHOWN}
+  from numbers as n join events as e using (id) where ${shownIf(`e.table_id is null and not ${IS_OF_030}`)}
   union all
   select n.number, old.at, old.what, old.name, old.version, null, old.data, old.person, null, old.who
   from numbers as n join events as e using (id), versions_of_030(e) as old
-  where e.table_id is null and ${IS_OF_030} and coalesce(e.event, e.data) is not null and ${IS_SHOWN};`;
+  where ${shownIf(`e.table_id is null and ${IS_OF_030} and coalesce(e.event, e.data) is not null`)};`;
 
 /** Whatever the default privileges say, only those may read the view who can read its tables. */
 export const VIEW_RIGHTS = `
