@@ -19,7 +19,7 @@ const audit = await attach({
   urls,
   serviceCertificate,
   apiKey,
-  tables: { invoices: { person: "customer", kind: "customer" } },
+  tables: { invoices: { person: "customer" } },
 });
 try {
   await database.exec(`
@@ -29,7 +29,9 @@ try {
     update invoices set cents = 90000 where number = 1;
     delete from invoices where customer = 'Kim';
   `);
-  say(`Ada wrote two invoices, and Grace changed one. ${await audit.erase("Kim")} events about Kim are erased.`);
+  const select = "select number from sealane_audit.versions where data->>'customer' = $1";
+  const erased = await audit.erase({ select, values: ["Kim"] });
+  say(`Ada wrote two invoices, and Grace changed one. ${erased} events about Kim are erased.`);
   const file = fileURLToPath(new URL("audit.html", import.meta.url));
   await writeFile(file, audit.export());
   say(`This is what an auditor gets: ${file}`);
