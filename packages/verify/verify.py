@@ -15,6 +15,7 @@ import argparse
 import base64
 import codecs
 import hashlib
+import hmac
 import io
 import json
 import os
@@ -45,12 +46,13 @@ EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 DAY_MS = 86_400_000
 LINE_CHARS_MAX = 2**26  # The longest page has about 24 MiB (P 4).
 USER_RECORDS_MAX = 100_000  # They all stay in memory (P 5.8).
+NOTICE_DIGESTS_MAX = 2_000_000  # They all stay in memory. A notice itself counts as ten (P 5.12).
 LOGS_MAX, LISTED_MAX = 100_000, 10  # So many logs or gaps stay in memory, and so many are named (P 5.11).
 DATA_START = "<div hidden><plaintext>"
 RECOVERIES_MAP = "public:sealane.service.former"
 FACT_NAMES = """map key prefix log table since until at change changes keys events txId origin size root standing
-issuedAt began numbering viewer keyCodecs decoded"""
-ROW_NAMES = "time txId caller user key value decoded number state event"
+issuedAt began numbering details viewer keyCodecs decoded"""
+ROW_NAMES = "time txId caller user key value decoded number state event details"
 OTHER_KEY = ("another key has signed it. A restore gives a ledger a new certificate, so add those of other times with "
              "more --service-cert. If members have changed the key of a service, add --with")
 USERS_MAP = "public:sealane.gov.users"
@@ -59,7 +61,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "180f884a56fc03f7747fb43c0feb428acad157bf68ef0e99888d585e07c2beeb",  # this release
+    "d257e5cc658aef5e56bed29f8046ca306ade98b90b9fc9226a9cf3cd0632bfae",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1471,7 +1473,8 @@ class AuditFile:
         if self.head.timeZone is not None:
             need(re.fullmatch("[A-Za-z0-9_+/:-]{1,64}", self.head.timeZone), "the time zone is malformed")
             is_plain, newest = False, 4
-        need(self.head.version in ((1, 2) if is_plain else (newest,)), "the version is unknown")
+        self.has_details = self.head.version == 5
+        need(self.has_details or self.head.version in ((1, 2) if is_plain else (newest,)), "the version is unknown")
         self.checkpoint = None
         need(self.viewer in VIEWERS, OTHER_VIEWER)
         self.ahead = self.value()
@@ -1503,6 +1506,10 @@ class AuditFile:
         path = self.checkpoint and read(self.take(), {"path": [text]}).path
         return self.take(), path
 
+    def take_notice(self):
+        """Returns the proof of a notice with its path, or None if the next line is no page."""
+        return self.take_page() if {"path", "format"} & set(self.ahead or {}) else None
+
     def rows(self, pages, first=None):
         """Yields the rows of one export or state."""
         while not pages.is_done:
@@ -1510,11 +1517,86 @@ class AuditFile:
             first = None
 
 
+EVENT_KEY = re.compile(rb"(|.*/)[0-9]{10}(?:-[0-9a-f]{8})?", re.S)
+DETAILS_TOKEN = re.compile(rb'"details":\{"hmacSha256":"([0-9a-f]{64})"\}|"[^"\\]*(?:\\.[^"\\]*)*"?|[][{}]', re.S)
+ERASED = re.compile(rb'\{"sealane:erased":\[("[0-9a-f]{64}"(?:,"[0-9a-f]{64}"){0,999})\]\}')
+EXPIRED = re.compile(rb'\{"sealane:expiredBefore":"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z)"\}')
+
+
+def details_digest(value):
+    """Returns the digest in the member `details` of a value, or None (P 5.12)."""
+    depth, may_have = 0, value and value.startswith(b"{") and b'"details":{"hmacSha256":"' in value
+    for token in DETAILS_TOKEN.finditer(value) if may_have else ():
+        if token[1] and depth == 1:
+            return token[1].decode()
+        depth += (token[0] in (b"{", b"[")) - (token[0] in (b"}", b"]"))
+    return None
+
+
+class Details:
+    """Reads the lines that follow a page, and gives the details of each event their state (P 5.12)."""
+
+    def __init__(self, file):
+        self.file, self.notices, self.named, self.expiries, self.weight = file, [], {}, {}, 0
+        self.counts = {"shown": 0, "erased": 0, "expired": 0, "missing": 0, "notIncluded": 0}
+
+    def add(self, row):
+        expected = details_digest(row.value)
+        key = expected and EVENT_KEY.fullmatch(row.key)
+        if key and self.file.has_details:
+            row.details = self.state_of(row, key[1].decode(errors="replace"), expected)
+            self.counts[row.details["state"]] += 1
+        elif key:
+            row.lacks_details = True
+            self.counts["notIncluded"] += 1
+
+    def state_of(self, row, log, expected):
+        page = self.file.take_notice()
+        new, line, used = page and self.add_notice(*page), self.file.take(), None
+        named = self.named.get((log, expected), [])
+        if line:
+            given = read(line, {"salt": text, "text": text})
+            need(re.fullmatch("[0-9a-f]{64}", given.salt), "the salt of some details is damaged")
+            found = hmac.new(bytes.fromhex(given.salt), given.text.encode(), "sha256").hexdigest()
+            need(found == expected, f"the details of {quoted(plain(row.key))} are false")
+            need(not named, "it shows details that a notice has erased")
+            details = {"state": "shown", "text": given.text}
+        else:
+            at, details = iso(row.time), {"state": "missing"}
+            expiring = (notice for before, notice in self.expiries.get(log, []) if at < before)
+            for state, notices in (("erased", named), ("expired", expiring)):
+                later = (each for each in notices if each.seqno > row.txId.seqno)
+                used = min(later, key=lambda each: each.seqno, default=None)
+                if used:
+                    details = {"state": state, "notice": used.shown}
+                    break
+        need(new is None or new is used, "a notice of erasure is not about the event that follows")
+        return details
+
+    def add_notice(self, given, path):
+        proof = check_proof(given, None, self.file.checkpoint, path)
+        row = proof.row
+        key = proof.map == "records" and row and row.value and EVENT_KEY.fullmatch(row.key)
+        erased, expired = (key and form.fullmatch(row.value) for form in (ERASED, EXPIRED))
+        need(erased or expired, "a proof in it shows no notice of erasure")
+        notice = Record(service=proof.service, seqno=row.txId.seqno, shown=shown(row, "key txId time caller"))
+        log, digests = key[1].decode(errors="replace"), erased[1].decode()[1:-1].split('","') if erased else []
+        self.weight += 10 + len(digests)
+        need(self.weight <= NOTICE_DIGESTS_MAX, "its notices name too many digests")
+        for each in digests:
+            self.named.setdefault((log, each), []).append(notice)
+        if expired:
+            self.expiries.setdefault(log, []).append((expired[1].decode(), notice))
+        self.notices.append(notice)
+        return notice
+
+
 def check_audit_file(stream, trust, policy, on_row):
     file = AuditFile(stream)
     file.checkpoint, is_witnessed = open_checkpoint(file.head.checkpoint, policy, file.head.timestamps)
     opening = (file.ahead or {}).get("format")
     if opening in ("sealane/events/1", "sealane/events/2", "sealane/events/3"):
+        need(not file.has_details, "only the file of a period can have details")
         facts = check_audit_log(file, trust, is_witnessed, on_row)
     else:
         facts = check_changes(file, trust, is_witnessed, on_row, opening == "sealane/callers/1")
@@ -1537,7 +1619,8 @@ def check_changes(file, trust, is_witnessed, on_row, has_callers):
     first = file.take_page()
     is_state = first[0].get("format") in ("sealane/state/1", "sealane/state/2", "sealane/state/3")
     pages = (State if is_state else Export)(trust, file.checkpoint)
-    of_values, of_removal = [], []
+    need(not (is_state and file.has_details), "only the file of a period can have details")
+    of_values, of_removal, details = [], [], Details(file)
     for row in file.rows(pages, first):
         codec = row.codec if hasattr(row, "decoded") else "plain"
         if row.value is None:
@@ -1548,12 +1631,18 @@ def check_changes(file, trust, is_witnessed, on_row, has_callers):
             seqnos, rows = records.get(row.caller, ([], []))
             earlier = bisect_left(seqnos, row.txId.seqno)
             row.user = user_of(row.caller, rows[earlier - 1] if earlier else None)
+        if not is_state and pages.page.map == "records":
+            details.add(row)
         on_row(row)
     facts, seen = pages.end(), of_values or of_removal
     if facts.keyCodecs is None and facts.prefix and seen not in ([], ["plain"]):
         facts.keyCodecs = seen
     facts.reading = reading_of(facts, "prefix", not seen)
     facts.level = level_of(facts, is_witnessed)
+    if file.has_details or any(details.counts.values()):
+        facts.details = details.counts
+    for notice in details.notices:
+        facts.level = weakest(facts.level, side_level(facts, notice, True, is_witnessed))
     if has_callers:
         callers, end = users.end(), facts.at + 1 if is_state else facts.until
         is_whole = (callers.map, callers.prefix, callers.since) == (USERS_MAP, b"", 0) and callers.until >= end
@@ -2184,6 +2273,12 @@ def events_text(facts):
     return words + (", and has records that only look like events" if numbering["lookalikes"] else "")
 
 
+def details_text(facts):
+    names = {"notIncluded": "not included"}
+    counts = [f"{count:,} {names.get(state, state)}" for state, count in getattr(facts, "details", {}).items() if count]
+    return f"; details of {', '.join(counts)}" if counts else ""
+
+
 def has_unused_prefix(facts):
     return hasattr(facts, "hasNoKeys") and facts.reading.is_empty and facts.keyCodecs != []
 
@@ -2201,6 +2296,8 @@ def limits_of(facts, asked, accepted):
         limits.append("Some entries are older than proofs, so the file cannot show them.")
     if getattr(facts, "events", {}).get("missing"):
         limits.append("Events are missing, and the ledger does not show that they were erased.")
+    if getattr(facts, "details", {}).get("missing"):
+        limits.append("The details of some events are missing, and the file has no notice of their erasure.")
     limits += map(visible, getattr(facts, "doubts", []))
     if facts.level == "unconfirmed":
         limits.append(LEVELS["unconfirmed"])
@@ -2239,7 +2336,7 @@ def title_of(facts, limits, accepted):
     elif getattr(facts, "may_omit_recoveries", False):
         title += ", but its format names no earlier restore"
     title += "".join(f", and spans the accepted recovery {recovery_name(each)}" for each in accepted)
-    return visible(f"{title} ({facts.level})")
+    return visible(f"{title}{details_text(facts)} ({facts.level})")
 
 
 def notes_of(facts, policy):
@@ -2255,6 +2352,8 @@ def notes_of(facts, policy):
     elif numbering:
         notes.append("Some keys look like events. This file has an earlier format, and does not say if they are.")
     notes += faults_of(facts, False)
+    if getattr(facts, "details", {}).get("notIncluded"):
+        notes.append("This file was made without details. It has only their digests.")
     if numbering and numbering["unfollowed"]:
         notes.append("The numbers of some events were not followed. Ask for fewer logs in a file.")
     if 0 < getattr(facts, "since", 0) < getattr(facts, "began", 0) and not is_before_ledger(facts):
@@ -2318,6 +2417,7 @@ def check_options(options, kind):
     is_note = kind in ("witness-proof", "checkpoint")
     for is_wrong, why in (
         (options.list and kind != "audit-file", "--list is only for an auditor's file"),
+        (options.details and kind != "audit-file", "--details is only for an auditor's file"),
         (options.references and (is_note or kind == "consistency-receipt"), "--with is not for such a file"),
         (options.policy and kind == "consistency-receipt", "--policy is not for such a file"),
         (not options.policy and is_note, "this kind of file needs --policy"),
@@ -2361,6 +2461,10 @@ def verdict_of(options, on_row):
             mishap = stream.seekable() and mishap_of(stream, error)
             need(not mishap, mishap)
             raise
+    if options.details and facts.kind != "audit-file":
+        raise Unchecked("the file of a state has no details")
+    if options.details and getattr(facts, "details", {}).get("notIncluded"):
+        facts.details.update(missing=facts.details["notIncluded"], notIncluded=0)
     check_question(facts, asked)
     if policy and not getattr(facts, "has_checkpoint", False):
         raise Unchecked("the file has no checkpoint, so no policy can be checked. Ask for one with witnesses")
@@ -2516,6 +2620,7 @@ def parse_options(arguments):
     add("file")
     for flag, (name, _, metavar, words) in FLAGS.items():
         add(flag, dest=name, metavar=metavar, help=words)
+    add("--details", action="store_true", help="demand the details of events; a file without them lacks them all")
     add("--list", action="store_true", help="print each change, value or event of an auditor's file")
     add("--json", action="store_true", help="print the verdict as one line of JSON, and one more for each row")
     # The values are read here, because argparse takes a key such as -a for an option.
@@ -2581,6 +2686,8 @@ def main(arguments):
     # The rows wait on disk, because they count only when the whole file has been checked.
     with tempfile.SpooledTemporaryFile(2**20, "w+") as rows:
         def on_row(row):
+            if options.details and hasattr(row, "lacks_details"):
+                row.details = {"state": "missing"}
             if options.list:
                 rows.write(json.dumps(shown(row, ROW_NAMES)) + "\n")
 

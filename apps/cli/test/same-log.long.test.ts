@@ -9,6 +9,7 @@ import { timestampAuthority } from "@sealane/verify/timestamps";
 import { expect, onTestFinished, test } from "vitest";
 import { startAuthority } from "../../../packages/embedded/test/authority.js";
 import { all, warnings } from "../../../packages/embedded/test/support.js";
+import { Database } from "./details-support.js";
 import { newLog, PATIENTLY } from "./served-log.js";
 
 const schema = {
@@ -102,6 +103,26 @@ async function program(ledgerWith, check) {
     await step(`proof ${record}`, async () => check((await acme.proof("acme/0000000002", { record })).proof));
   await step("proof of nothing", async () => check((await acme.proof("acme/0000000099")).proof));
   await step("proof in another log", () => acme.proof("many/0000000001"));
+  const [db, people] = [new Database(), ledger.log("people")];
+  const digests: string[] = [];
+  for (const name of ["Old", "Ada", "Grace", "Lost"]) {
+    digests.push(await db.append(people, { name }));
+    if (name !== "Old") continue;
+    const [{ time }] = await all(people.events());
+    await expect.poll(Date.now).toBeGreaterThan(Date.parse(time));
+    await step("expire", () => people.noteErasure({ before: new Date(Date.parse(time) + 1) }, { as: "cron" }));
+    await expect.poll(Date.now).toBeGreaterThan(Date.parse(time) + 1);
+  }
+  await step("erase", () => people.noteErasure({ digests: [digests[1]] }, { as: "dpo" }));
+  await step("erase again", () => people.noteErasure({ digests: [digests[1]] }));
+  await step("erase in the future", () => people.noteErasure({ before: LATER }));
+  await step("erase in an empty log", () => ledger.log("empty").noteErasure({ digests }));
+  await step("events without notices", async () => (await all(people.events())).map(({ key }) => key));
+  db.rows.delete(digests[0]);
+  await step("report with a row that is back", async () => check(await db.report(people)));
+  for (const at of [1, 3]) db.rows.delete(digests[at]);
+  await step("report with a lost row", async () => check(await db.report(people)));
+  await step("report without details", () => verdictOf(people.report()));
   await step("backup", async () => {
     await expect.poll(async () => (await ledger.backupStatus()).isCurrent, PATIENTLY).toBe(true);
     return Object.entries(await ledger.backupStatus());
@@ -152,6 +173,10 @@ test("a folder, a served folder and three nodes behave the same", { timeout: 600
     gathered: { result: { isGathered: true } },
     "change an event": { result: { error: { type: "ClientError" } } },
     report: { result: { result: "proven", title: expect.stringContaining("with time stamps") }, warnings: [] },
+    "report with a row that is back": {
+      result: { result: "proven", title: expect.stringContaining("details of 2 shown, 1 erased, 1 expired") },
+    },
+    "report with a lost row": { result: { result: "limited" } },
     "proof true": { result: { result: "proven" } },
   });
   for (const nodes of [1, 3]) {

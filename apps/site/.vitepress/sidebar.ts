@@ -14,7 +14,11 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
   return [
     group("Start", ["README.md", ...docs("start", "install", "tutorial")], false),
     group("Concepts", docs("concepts", "guarantees", "threat-model", "comparisons", "performance"), false),
-    group("Build", docs("embedded", "applications", "audit-log", "audit-log-database", "append"), false),
+    group(
+      "Build",
+      docs("embedded", "personal-data", "applications", "audit-log", "audit-log-database", "append"),
+      false,
+    ),
     group(
       "Operate",
       docs(

@@ -11,7 +11,7 @@ export default function Layout({ children }: { children: ReactNode }): ReactNode
         <nav>
           <a href="/">Decide</a>
           {USERS.map((user) => (
-            <a key={user} href={`/users/${user}`}>
+            <a key={user} href={`/users/${encodeURIComponent(user)}`}>
               Events of {user}
             </a>
           ))}

@@ -1,3 +1,4 @@
+import { headers } from "next/headers";
 import { redirect } from "next/navigation";
 import type { ReactNode } from "react";
 import { USERS } from "./event";
@@ -7,12 +8,12 @@ async function decide(form: FormData): Promise<void> {
   "use server";
   // Take the user from your session. A form lets anybody choose a name.
   const user = String(form.get("user"));
-  await log(user, {
+  const address = (await headers()).get("x-forwarded-for") ?? "unknown";
+  await log(user, address, {
     action: form.has("approve") ? "invoice.approved" : "invoice.rejected",
     invoice: String(form.get("invoice")),
     supplier: String(form.get("supplier")),
     amount: { total: Number(form.get("total")), currency: "EUR" },
-    request: crypto.randomUUID(),
   });
   redirect(`/users/${encodeURIComponent(user)}`);
 }

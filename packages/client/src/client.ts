@@ -25,6 +25,7 @@ import { fromHead, hasBody, json } from "./answers.js";
 import type { CallOptions } from "./call-options.js";
 import { Calls, mayGather } from "./calls.js";
 import type { Platform } from "./carriers/platform.js";
+import { noteErasure, unlessNotice } from "./erasures.js";
 import { ClientError, malformed } from "./errors.js";
 import { appendParts, appendResult, eventsOf, explainNoEvents, keyAppendedIn } from "./events.js";
 import type { ProofRequest, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
@@ -45,10 +46,18 @@ import { warnOfUnknown } from "./known-options.js";
 import { type Log, logOf } from "./log.js";
 import { keysIn, requireWithin, warnOfEmptyPrefix } from "./prefix.js";
 import { putRecord, putRecords, removeRecord } from "./record-writes.js";
-import type { AppendedEvent, AppendOptions, BatchRecord, EventsOptions, RecordsClient } from "./records-client.js";
+import type {
+  AppendedEvent,
+  AppendOptions,
+  BatchRecord,
+  Erased,
+  ErasureOptions,
+  EventsOptions,
+  RecordsClient,
+} from "./records-client.js";
 import type { ReportOptions, ReportStream } from "./report/options.js";
 import { get, headersOf, jsonText, recordPath, recordsOf, requestTo, txIdText, withQuery, write } from "./requests.js";
-import { when } from "./values.js";
+import { type Soon, when } from "./values.js";
 import type { Write } from "./write-path.js";
 import { isAsynchronous, type WriteStatus } from "./writer.js";
 
@@ -99,7 +108,25 @@ export class ServiceClient implements RecordsClient {
     return putRecords(this, this.#calls, records, options);
   }
 
-  async append(value: unknown, options: AppendOptions = {}): ReturnType<RecordsClient["append"]> {
+  append(value: unknown, options: AppendOptions = {}): ReturnType<RecordsClient["append"]> {
+    return this.#append(() => when(this.#calls.textOf(value, "event"), unlessNotice), options, true);
+  }
+
+  noteErasure(erased: Erased, options: ErasureOptions = {}): Promise<{ readonly keys: readonly string[] }> {
+    // A notice counts only for earlier entries, so it shares its own with no event.
+    return noteErasure(erased, options, this.nowMs(), (text, own) => this.#append(() => text, own, false));
+  }
+
+  /** The time in ms since 1970. A folder may have a clock of its own. */
+  protected nowMs(): number {
+    return Date.now();
+  }
+
+  async #append(
+    textOf: () => Soon<string>,
+    options: AppendOptions,
+    mayShare: boolean,
+  ): ReturnType<RecordsClient["append"]> {
     const { path, members } = appendParts(options);
     const deadline = this.#calls.deadline(options);
     const headers = headersOf(options.headers);
@@ -113,11 +140,11 @@ export class ServiceClient implements RecordsClient {
     const writeOf = (text: string): Write<ReturnType<typeof parseAppendAnswer>> => ({
       question: { ...write("POST", path, `{"value":${text}${members}}`, json(parseAppendAnswer)), headers },
       records: "append",
-      mayGather: mayGather(options),
+      mayGather: mayShare && mayGather(options),
       // Without its headers the client may have no right to read, so the service keeps that answer.
       rebuild: options.headers === undefined ? rebuild : undefined,
     });
-    const written = this.#calls.writes.run(when(this.#calls.textOf(value, "event"), writeOf), deadline);
+    const written = this.#calls.writes.run(when(textOf(), writeOf), deadline);
     return written.then(appendResult, explainNoEvents);
   }
 
@@ -128,7 +155,13 @@ export class ServiceClient implements RecordsClient {
   log(name: string): Log {
     const events = (options: EventsOptions = {}) => this.#events(options, true);
     return logOf(
-      { events, append: this.append.bind(this), report: this.report.bind(this), proof: this.proof.bind(this) },
+      {
+        events,
+        append: this.append.bind(this),
+        noteErasure: this.noteErasure.bind(this),
+        report: this.report.bind(this),
+        proof: this.proof.bind(this),
+      },
       name,
     );
   }

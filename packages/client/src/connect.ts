@@ -9,9 +9,9 @@ import type { RecordsClient } from "./records-client.js";
 import { connectOptionsOf, type SettingOptions, settingIn } from "./setting/options.js";
 import { SettingClient } from "./setting/setting-client.js";
 
-/** Only a program's own `RecordsClient` may lack `log`. */
+/** Only a program's own `RecordsClient` may lack `log` and `noteErasure`. */
 type WithLogs<Input = unknown, Output = Input> = RecordsClient<Input, Output> &
-  Required<Pick<RecordsClient<Input, Output>, "log">>;
+  Required<Pick<RecordsClient<Input, Output>, "log" | "noteErasure">>;
 
 /** It fits wherever the result of `open` does. */
 type OfSetting<Client> = Omit<Client, "close" | "serviceCertificate"> &

@@ -1,6 +1,12 @@
 /** The questions behind `append` and `events`. */
 import { fieldsOf, parseTxId } from "@sealane/wire";
-import { EVENTS_PAGE_MAX, isDate, type parseAppendAnswer, type parseEventsPage } from "@sealane/wire/internal";
+import {
+  EVENTS_PAGE_MAX,
+  erasureOf,
+  isDate,
+  type parseAppendAnswer,
+  type parseEventsPage,
+} from "@sealane/wire/internal";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";
@@ -105,11 +111,14 @@ export async function* eventsOf(
     for (const [index, event] of events.entries()) {
       throwIfAborted(signal);
       passTo(index);
+      // A notice of erasure would not fit the caller's schema.
+      if (erasureOf(event.value) !== undefined) continue;
+      left -= 1;
       yield { ...event, value: event.isChanged ? await appendedValue(client, event, options) : event.value };
     }
     passTo(events.length);
     if (next === null) return;
-    [left, after] = [left - events.length, next];
+    after = next;
   }
 }
 

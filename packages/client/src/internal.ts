@@ -7,4 +7,5 @@ export { headersFor } from "./naming.js";
 export { realClock } from "./node/real-clock.js";
 export { unfinished } from "./open-writes.js";
 export { spellingAdvice } from "./prefix.js";
+export { jsonText } from "./requests.js";
 export { type ResolvedSetting, resolveSetting } from "./setting/resolve.js";

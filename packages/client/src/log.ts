@@ -12,7 +12,10 @@ const FOREIGN = ["prefix", "endpoint", "callers"];
 export type Log = ReturnType<NonNullable<RecordsClient["log"]>>;
 
 /** @throws {ClientError} `malformed`. */
-export function logOf(client: Pick<RecordsClient, "append" | "events" | "report" | "proof">, name: string): Log {
+export function logOf(
+  client: Pick<Required<RecordsClient>, "append" | "events" | "noteErasure" | "report" | "proof">,
+  name: string,
+): Log {
   if (typeof name !== "string" || name.trim() === "" || /\p{Cs}/u.test(name))
     throw malformed("the name of a log is a text that is not empty, such as the id of a tenant");
   const prefix = `${encodeURIComponent(name)}/`;
@@ -40,6 +43,7 @@ export function logOf(client: Pick<RecordsClient, "append" | "events" | "report"
       const { after, ...rest } = own(options);
       yield* client.events({ ...rest, after: after === undefined ? undefined : ownKey(after, '"after"'), prefix });
     },
+    noteErasure: async (erased, options = {}) => client.noteErasure(erased, { ...own(options), prefix }),
     report: async (options = {}) => client.report({ ...own(options), prefix }),
     proof: async (key, options = {}) => client.proof(ownKey(key, "the subject of a proof"), own(options)),
   };

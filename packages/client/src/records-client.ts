@@ -33,11 +33,22 @@ export interface RecordsClient<Input = unknown, Output = Input> extends ProvingC
     options?: AppendOptions,
   ): Promise<{ readonly key: string; readonly txId: string; readonly unchanged?: true }>;
   /**
-   * Returns what was appended, in that order. It reads only the events that it returns.
+   * Returns what was appended, in that order. It reads only the events that it returns, and the
+   * notices of `noteErasure`, which it skips.
    * @example
    * for await (const { time, value } of ledger.events({ caller: "ada", newestFirst: true, limit: 50 })) show(time, value);
    */
   events(options?: EventsOptions): AsyncGenerator<AppendedEvent<Stored<Output>>, void, undefined>;
+  /**
+   * Appends a notice that the details of earlier events of one log are erased. **It deletes
+   * nothing.** Delete the rows yourself, after this call. A repeat is harmless, so repeat it after
+   * a failure or a restore. Each client that `connect` or `open` returns has this method.
+   * @returns the keys of the notices. Each has up to 1,000 digests, and `timeoutMs` counts for
+   * each.
+   * @example
+   * await ledger.noteErasure({ digests }, { as: "dpo" });
+   */
+  noteErasure?(erased: Erased, options?: ErasureOptions): Promise<{ readonly keys: readonly string[] }>;
   /**
    * Returns a handle for the log with this name, such as that of one tenant. The handle can reach
    * no other log. Names are the same only if their code points are. Each client that `connect` or
@@ -51,6 +62,10 @@ export interface RecordsClient<Input = unknown, Output = Input> extends ProvingC
     readonly prefix: string;
     append(value: Input, options?: Omit<AppendOptions, "prefix">): ReturnType<RecordsClient["append"]>;
     events(options?: Omit<EventsOptions, "prefix">): AsyncGenerator<AppendedEvent<Stored<Output>>, void, undefined>;
+    noteErasure(
+      erased: Erased,
+      options?: Omit<ErasureOptions, "prefix">,
+    ): Promise<{ readonly keys: readonly string[] }>;
     // A program that exports a handle could not name the type `ReportStream` in its declarations.
     report(
       options?: Omit<ReportOptions, "prefix" | "endpoint" | "callers" | "as">,
@@ -98,6 +113,14 @@ export interface AppendOptions extends CallOptions {
    */
   readonly headers?: Headers | undefined;
 }
+
+/** The `digest` of some rows from `conceal`, or all events before a time that has come. */
+export type Erased =
+  | { readonly digests: readonly string[]; readonly before?: undefined }
+  | { readonly before: Date; readonly digests?: undefined };
+
+/** A notice counts only for the log with exactly this `prefix`. */
+export type ErasureOptions = Omit<AppendOptions, "tags" | "id">;
 
 /** It has no `as`, which would look like a filter. */
 export interface EventsOptions extends Omit<CallOptions, "as"> {

@@ -31,12 +31,10 @@ const LOOK_MS_MAX = 5_000;
 const LOOK_EVERY_MS = 60_000;
 const IN_USE_PAUSE_MS = 50;
 
+/** `backupStatus` in open.ts describes the members. */
 export interface BackupStatus {
-  /** The backup has every write up to this transaction. Undefined before its first run. */
   readonly txId: string | undefined;
-  /** Whether it has all that the folder has now, and its last run has succeeded. */
   readonly isCurrent: boolean;
-  /** Why its last run has failed. That is also a warning of the process. */
   readonly error: string | undefined;
 }
 

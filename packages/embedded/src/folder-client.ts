@@ -39,6 +39,7 @@ export class FolderClient extends ServiceClient {
   readonly #access: Access;
   readonly #path: string;
   readonly #timeoutMs: number;
+  #clock: (() => number) | undefined;
   #checkpoints: Checkpoints | undefined;
   #backups: Backups | undefined;
   #isTemporary = false;
@@ -75,6 +76,7 @@ export class FolderClient extends ServiceClient {
       throw explainOpen(holding.folder, cause);
     }
     client.#checkpoints = checkpoints;
+    client.#clock = holding.clock;
     client.#isTemporary = holding.isTemporary;
     access.isOpen = true;
     checkpoints?.start();
@@ -125,6 +127,10 @@ export class FolderClient extends ServiceClient {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  protected override nowMs(): number {
+    return this.#clock?.() ?? super.nowMs();
   }
 
   async #reach(mayLoadLong: boolean): Promise<void> {

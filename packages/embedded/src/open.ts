@@ -8,7 +8,6 @@ import type { FileStore } from "@sealane/operate/store";
 import { fieldsOf } from "@sealane/wire";
 import type { Schema } from "@sealane/wire/api";
 import { isSetting } from "@sealane/wire/internal";
-import type { BackupStatus } from "./backups.js";
 import type { CheckpointOptions } from "./checkpoints.js";
 import { checkedClock } from "./clocks.js";
 import { listener } from "./listener.js";
@@ -68,7 +67,7 @@ export type Embedded<Client> = Omit<Client, "close" | "serviceCertificate"> &
 
 /** Only a program's own `RecordsClient` may lack `log`. */
 type WithLogs<Input = unknown, Output = Input> = RecordsClient<Input, Output> &
-  Required<Pick<RecordsClient<Input, Output>, "log">>;
+  Required<Pick<RecordsClient<Input, Output>, "log" | "noteErasure">>;
 
 /** What the result of `open` has beside the calls of a client. */
 type WithBackup = {
@@ -76,7 +75,14 @@ type WithBackup = {
    * Says how far the backup is. It asks the store at most once a minute.
    * @throws {TypeError} without `backup`.
    */
-  backupStatus(): Promise<BackupStatus>;
+  backupStatus(): Promise<{
+    /** The backup has every write up to this transaction. Undefined before its first run. */
+    readonly txId: string | undefined;
+    /** Whether it has all that the folder has now, and its last run has succeeded. */
+    readonly isCurrent: boolean;
+    /** Why its last run has failed. That is also a warning of the process. */
+    readonly error: string | undefined;
+  }>;
 };
 
 const NAMES = "app as schema checkpoints clock cacheBytes observer numbers timeoutMs headers gather".split(" ");

@@ -29,6 +29,8 @@ export interface AuditFileOptions {
   readonly issuer?: string | undefined;
   /** The page shows times in this zone, such as `Europe/Berlin`. The file then has version 4. */
   readonly timeZone?: string | undefined;
+  /** The details of events will follow each page. The file then has version 5. */
+  readonly hasDetails?: boolean | undefined;
 }
 
 /**
@@ -38,8 +40,8 @@ export interface AuditFileOptions {
  * const html = auditFileStart(pem) + pages.map(auditFilePage).join("") + auditFileEnd();
  */
 export function auditFileStart(serviceCertificate: string, options: AuditFileOptions = {}): string {
-  const { version, title, issuer, timeZone } = options;
-  return `${VIEWER}\n${DATA_START}\n${firstLine(serviceCertificate, { version, title, issuer, timeZone })}`;
+  const { version, title, issuer, timeZone, hasDetails } = options;
+  return `${VIEWER}\n${DATA_START}\n${firstLine(serviceCertificate, { version, title, issuer, timeZone, hasDetails })}`;
 }
 
 /** Whether this release, or an earlier one, writes exactly this viewer. */

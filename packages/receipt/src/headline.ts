@@ -18,7 +18,8 @@ export interface Headline {
 /** @param isOwnCertificate - False if the file brought the certificate. */
 export function headlineOf(verdict: Valid, isOwnCertificate: boolean): Headline {
   const title = isOwnCertificate ? verdict.title : `Anybody could have made this. It says: ${verdict.title}`;
-  if (verdict.kind === "audit-file" && verdict.facts.events?.missing) return { tone: "bad", title };
+  if (verdict.kind === "audit-file" && (verdict.facts.events?.missing || verdict.facts.details?.missing))
+    return { tone: "bad", title };
   if ("viewer" in verdict && isBroken(verdict.facts)) return { tone: "bad", title };
   if (verdict.result !== "proven" || !isOwnCertificate) return { tone: "open", title };
   return { tone: verdict.level === "asserted" ? "asserted" : "good", title };

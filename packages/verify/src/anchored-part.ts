@@ -1,7 +1,7 @@
 /** Finds the part of a file that has its root. It verifies nothing. */
 import { readAuditLines } from "./audit-file/lines.js";
 import { evidenceIn, type FileContent } from "./kinds.js";
-import { anchorOf } from "./proof/verify-proof.js";
+import { anchorOf, isProof } from "./proof/verify-proof.js";
 
 /**
  * Returns a proof itself, or the last page of an auditor's file. `Proofs.confirm` of the client and
@@ -13,7 +13,8 @@ export async function anchoredPart(file: FileContent): Promise<Uint8Array | stri
   const evidence = await evidenceIn(file);
   if (evidence?.kind !== "audit-file") return evidence?.content ?? "";
   let last = "";
-  // The events of an audit log follow their page.
-  for await (const line of readAuditLines(evidence.content)) if (anchorOf(line) !== undefined) last = line;
+  // The events of an audit log follow their page, and so do details with the proofs of notices.
+  for await (const line of readAuditLines(evidence.content))
+    if (anchorOf(line) !== undefined && !isProof(line)) last = line;
   return last;
 }

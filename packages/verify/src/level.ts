@@ -44,7 +44,8 @@ export function levelOfPages(facts: PagedFacts, isWitnessed: boolean): Level {
 }
 
 export function sidePartsOf(facts: PagedFacts): SidePart[] {
-  return [facts.callers, "erasures" in facts ? facts.erasures : undefined].filter((side) => side !== undefined);
+  const { erasures, notices = [] } = "until" in facts ? facts : {};
+  return [facts.callers, erasures, ...notices].filter((side) => side !== undefined);
 }
 
 /** Why a service or a ledger that the reader has named could not confirm what the file needs. */

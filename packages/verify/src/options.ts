@@ -17,6 +17,7 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
   serviceCertificate: ["text or bytes", isContent],
   kinds: ["a list of kinds", (list) => Array.isArray(list) && list.every((kind) => Object.hasOwn(KIND_NAMES, kind))],
   asked: ["{ map?, key?, row?, prefix?, log?, table?, since?, until?, at? }, with times in ms", isAsked],
+  details: ["true or false", (value) => typeof value === "boolean", ["audit-file"]],
   level: [`one of ${LEVELS.join(", ")}`, (value) => LEVELS.some((level) => level === value)],
   acceptedRecoveries: [
     'a list of transactions with their times, such as ["4.7@2026-03-01T11:05:12.480Z"]',

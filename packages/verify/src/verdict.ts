@@ -27,6 +27,8 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
   readonly kinds?: readonly K[] | undefined;
   /** Demands that the file is about exactly this. */
   readonly asked?: Asked | undefined;
+  /** Demands the details of events. In a file that was made without them, they are `missing`. */
+  readonly details?: boolean | undefined;
   /** Demands that every part of the file reaches this level. */
   readonly level?: Level | undefined;
   /**

@@ -63,10 +63,8 @@ export async function verify<K extends Kind = Kind>(file: FileContent, options: 
       throw new ReceiptError("malformed", "this is not a receipt, a proof, an auditor's file or a checkpoint");
     ({ kind } = evidence);
     // Only its pages say whether an HTML file holds a state.
-    requireFit(
-      kind === "audit-file" && options.kinds?.some((each) => each === "state-file") ? "state-file" : kind,
-      options,
-    );
+    const mayBeState = kind === "audit-file" && options.kinds?.some((each) => each === "state-file");
+    requireFit(mayBeState ? "state-file" : kind, mayBeState ? { ...options, details: undefined } : options);
     const checks = { ...options, crypto: options.crypto ?? defaultCrypto() };
     const found = await check(evidence, checks);
     ({ kind } = found.finding);
@@ -83,7 +81,7 @@ export async function verify<K extends Kind = Kind>(file: FileContent, options: 
 }
 
 async function check(evidence: Evidence, checks: Checks): Promise<Found> {
-  const { claims, witnesses, timestamps, onRows, onProgress, serviceCertificate, ...trust } = checks;
+  const { claims, witnesses, timestamps, details, onRows, onProgress, serviceCertificate, ...trust } = checks;
   const { kind, content } = evidence;
   if (kind === "checkpoint") return { finding: { kind, facts: verifyQuorum(content, needed(witnesses, "witnesses")) } };
   const options = {
@@ -101,7 +99,7 @@ async function check(evidence: Evidence, checks: Checks): Promise<Found> {
       return { finding: { kind, facts: await checkBundle(evidence, options, anchors) }, anchors };
     }
     case "audit-file":
-      return checkFile(content, { ...options, onRows, onProgress }, { witnesses, timestamps });
+      return checkFile(content, { ...options, details, onRows, onProgress }, { witnesses, timestamps });
     case "witness-proof":
       return {
         finding: { kind, facts: await verifyWitnessProof(content, { ...options, ...needed(witnesses, "witnesses") }) },

@@ -26,6 +26,7 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "A service repairs itself": ["history", "copies", "backup"],
   "Reads are up to date": ["reads", "history"],
   "Appended records never change": ["events"],
+  "A report tells erased details from lost ones": ["events"],
   "The past stays readable": ["history", "copies"],
   "No write has a time in the future": ["times"],
   "A reader that resumes misses nothing": ["readers"],

@@ -17,7 +17,7 @@ const PAGES = [
     code: `import { connect } from "@sealane/client"; ${CONNECT}
       await client.put("ship-1", { name: "Vega" });
       for await (const { writes } of client.changes({ watch: true })) document.body.append(writes.length);`,
-    kilobytesMax: 31,
+    kilobytesMax: 32,
     isVerifierLater: true,
   },
   {
@@ -31,7 +31,7 @@ const PAGES = [
     page: "checks a file without a node",
     folder: "receipt",
     code: `import "@sealane/receipt";`,
-    kilobytesMax: 82,
+    kilobytesMax: 84,
   },
 ];
 

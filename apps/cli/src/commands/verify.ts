@@ -53,6 +53,7 @@ export function addVerify(program: Command, io: Io): void {
     .option("--from <time>", "demand that the period begins with this day, or at this time", since)
     .option("--to <time>", "demand that the period ends with this day, or before this time", until)
     .addOption(atOption("demand that the file is about this moment"))
+    .option("--details", "demand the details of events; in a file that was made without them, they count as missing")
     .addOption(acceptRecoveryOption())
     .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction");
   const keys: string[] = [];

@@ -28,17 +28,20 @@ export type JudgeFlags = CheckFlags & {
   readonly timestampPause?: number;
   readonly file?: string;
   readonly claims?: string;
+  readonly details?: boolean;
   readonly list?: boolean;
   readonly json?: boolean;
 };
 
 /** These flags mean something only for some kinds of file. */
-const FITTING: readonly (readonly [flag: "list" | "claims" | "with" | "policy", kinds: readonly Kind[]])[] = [
-  ["list", ["audit-file"]],
-  ["claims", ["receipt", "witness-proof"]],
-  ["with", ["receipt", "proof", "audit-file"]],
-  ["policy", ["receipt", "proof", "audit-file", "witness-proof", "checkpoint"]],
-];
+const FITTING: readonly (readonly [flag: "list" | "details" | "claims" | "with" | "policy", kinds: readonly Kind[]])[] =
+  [
+    ["list", ["audit-file"]],
+    ["details", ["audit-file"]],
+    ["claims", ["receipt", "witness-proof"]],
+    ["with", ["receipt", "proof", "audit-file"]],
+    ["policy", ["receipt", "proof", "audit-file", "witness-proof", "checkpoint"]],
+  ];
 
 /**
  * @param kinds - Default: all.
@@ -65,6 +68,7 @@ export async function judgeFile<K extends Kind = Kind>(
     return await checkFile(file, flags, {
       ...{ kinds, level, asked, witnesses, claims, timestamps: await timestampsOf(flags) },
       acceptedRecoveries: flags.acceptedRecoveries,
+      details: flags.details || undefined,
       isKnownViewer: isOwnViewer,
       record: record === undefined ? undefined : (salt) => saltedDigest(record, salt),
       onProgress: shown?.advance,

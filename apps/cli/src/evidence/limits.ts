@@ -39,9 +39,13 @@ export function whyLimited(verdict: Valid, acceptedRecoveries?: readonly string[
   return OTHER_LIMIT;
 }
 
-/** @returns undefined unless the file's events, or the start of its ledger, limit it. */
+/**
+ * @returns undefined unless the file's events, their details, or the start of its ledger, limit it.
+ */
 export function lackOfRows(facts: AuditFacts | StateFacts): string | undefined {
   if (isBroken(facts)) return "an event is missing, repeated, changed or removed. The output says which";
+  if ("details" in facts && facts.details.missing > 0)
+    return "the details of some events are missing. --list shows which ones";
   // The start of the ledger does not limit the file of an audit log.
   return !("events" in facts) && isBeforeLedger(facts) ? "it is about a time before the ledger began" : undefined;
 }

@@ -77,6 +77,7 @@ export function exportJson(facts: AuditFacts): object {
     ...period,
     changes,
     events,
+    details: facts.details,
     basis,
     isOver,
     hasOlder,
@@ -116,6 +117,7 @@ export function changeJson(row: AuditRow): object {
     user: user && { ...user, txId: formatTxId(user.txId) },
     key: shownBytes(key),
     event: row.event,
+    details: row.details && detailsJson(row.details),
     ...what,
     decoded: codecs && { key: decoded(key, codecs.key), value: value && decoded(value, codecs.value) },
     ...{ head, removal: removal && { ...removal, time: iso(removal.time) }, copies },
@@ -139,6 +141,7 @@ export function changeLine(row: AuditRow): string {
     head,
     copies && `${copies} times`,
     row.event && (row.event === "changed" ? "(changes an event)" : "(event)"),
+    row.details && detailsText(row.details),
   ];
   // Further quotes would make the JSON key 7 look like the key "7".
   const name = bytesText(key, codecs?.key, (text) =>
@@ -146,6 +149,21 @@ export function changeLine(row: AuditRow): string {
   );
   const content = [name, what, ...more.filter(Boolean)].join(" ");
   return visibleText([formatTxId(txId), iso(time), ...by, ...as, content].join("  "));
+}
+
+function detailsJson(details: NonNullable<AuditRow["details"]>): object {
+  if (!("notice" in details)) return details;
+  const { key, txId, time, caller = null } = details.notice;
+  return { state: details.state, notice: { key, txId: formatTxId(txId), time: iso(time), caller } };
+}
+
+/** The state comes first, so that no text of a user can pass for another one. */
+function detailsText(details: NonNullable<AuditRow["details"]>): string {
+  if (details.state === "shown") return `details shown: ${details.text}`;
+  if (details.state === "missing") return "details missing";
+  const { key, time, caller } = details.notice;
+  const by = caller === undefined ? "" : ` by ${JSON.stringify(caller)}`;
+  return `details ${details.state}${by} at ${iso(time)} in ${JSON.stringify(key)}`;
 }
 
 function userText(user: NonNullable<AuditRow["user"]> | null): string {

@@ -1,7 +1,7 @@
 /** Joins checked pages into the text of an auditor's file (docs/spec/proofs.md §7). */
 import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
 import { CALLERS_LINE, membersIn } from "@sealane/verify/parts";
-import type { ExportPage } from "../proofs.js";
+import type { ExportPage, ProvenChange } from "../proofs.js";
 
 export interface FileSource<Facts> {
   readonly pem: string;
@@ -13,11 +13,15 @@ export interface FileSource<Facts> {
   /** The records of all users. A file with a prefix is for one customer, so it never gets them. */
   readonly callers?: AsyncIterable<ExportPage> | undefined;
   readonly pages: AsyncIterable<ExportPage<Facts>>;
+  /** Gives the lines that follow each page, and adds what they show to the facts. */
+  readonly details?:
+    | { after(changes: readonly ProvenChange[]): AsyncIterable<string>; end(facts: Facts): Promise<Facts> }
+    | undefined;
 }
 
 /** The start waits for the first page, so that a refusal comes before a web server says 200. */
 export async function* fileParts<Facts>(
-  { pem, version, title, issuer, timeZone, callers, pages }: FileSource<Facts>,
+  { pem, version, title, issuer, timeZone, callers, pages, details }: FileSource<Facts>,
   onPage: (page: Omit<ExportPage<Facts>, "page">) => void,
 ): AsyncGenerator<string, void> {
   let start: string | undefined;
@@ -25,15 +29,21 @@ export async function* fileParts<Facts>(
     if (start === undefined) {
       // The page has the prefix that counts, because an endpoint may choose one itself.
       const users = callers !== undefined && membersIn(page).prefix === "" ? callers : undefined;
-      start = auditFileStart(pem, { version: users === undefined ? version : 2, title, issuer, timeZone });
+      const head = { title, issuer, timeZone, hasDetails: details !== undefined };
+      start = auditFileStart(pem, { version: users === undefined ? version : 2, ...head });
       if (users !== undefined) start += auditFilePage(CALLERS_LINE);
       for await (const each of users ?? []) {
         yield start + auditFilePage(each.page);
         start = "";
       }
     }
-    onPage(read);
-    yield start + auditFilePage(page);
+    let text = start + auditFilePage(page);
+    for await (const lines of details?.after(read.changes) ?? []) {
+      yield text + lines;
+      text = "";
+    }
+    onPage(details && read.facts !== undefined ? { ...read, facts: await details.end(read.facts) } : read);
+    if (text !== "") yield text;
     start = "";
   }
   yield auditFileEnd();

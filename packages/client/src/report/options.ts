@@ -7,6 +7,8 @@ import type { TrustOptions } from "../evidence-types.js";
 /** `new Response`, `writeFile` and `pipeline` all take it. */
 export type ReportStream = ReadableStream<Uint8Array> & AsyncIterable<Uint8Array>;
 
+type DetailsRow = { readonly digest: string; readonly salt: string; readonly text: string };
+
 export interface Reporting {
   /**
    * Makes the auditor's file of a period, as `sealane proof export` does. It is a web page with
@@ -45,6 +47,12 @@ export interface ReportOptions extends CallOptions, TrustOptions {
    * file always names its callers.
    */
   readonly callers?: boolean | undefined;
+  /**
+   * Adds the details of events. It gets up to 500 digests at a time, and returns the rows from
+   * `conceal` that your database has for them, in any order. A row that is not there counts as
+   * missing, unless `noteErasure` has named it. A row that was changed makes the report fail.
+   */
+  readonly details?: ((digests: string[]) => readonly DetailsRow[] | PromiseLike<readonly DetailsRow[]>) | undefined;
   /** The path of an application's `changes` endpoint. Default: that of the records. */
   readonly endpoint?: string | undefined;
   /**

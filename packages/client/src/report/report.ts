@@ -14,7 +14,9 @@ import { endOfPeriod } from "../period-end.js";
 import { spellingAdvice } from "../prefix.js";
 import { Proofs } from "../proofs.js";
 import { type Anchoring, anchored, publishedLog } from "./anchors.js";
+import { DetailLines } from "./details.js";
 import { fileParts } from "./file-parts.js";
+import { LogNotices } from "./log-notices.js";
 import type { ReportOptions, ReportStream } from "./options.js";
 import { servedAnchoring } from "./served-log.js";
 
@@ -23,7 +25,7 @@ const NO_CALLERS =
   'a report with a prefix has no roles, because "callers" would show all users. `proof` with "callers" shows one';
 const OPTIONS: Known<ReportOptions> = {
   ...{ from: ANY, to: ANY, prefix: ANY, title: ANY, issuer: ANY, timeZone: ANY, record: FLAG, callers: FLAG },
-  ...{ endpoint: ANY, checkpoints: ANY, onPage: ANY, ...OF_TRUST, ...OF_A_CALL },
+  ...{ details: ANY, endpoint: ANY, checkpoints: ANY, onPage: ANY, ...OF_TRUST, ...OF_A_CALL },
 };
 
 /** @param ownLog - Finds the log that the ledger publishes itself. @throws {ClientError} */
@@ -40,8 +42,10 @@ export async function makeReport(
     throw malformed(`"title" and "issuer" have 1 to ${TEXT_CHARS_MAX} characters`);
   if (timeZone !== undefined && !isTimeZone(timeZone))
     throw malformed('"timeZone" must be the name of a time zone, such as "Europe/Berlin"');
-  const { callers = false, onPage = warnOfLimits } = options;
+  const { callers = false, details, onPage = warnOfLimits } = options;
   if (typeof onPage !== "function") throw malformed('"onPage" must be a function');
+  if (details !== undefined && typeof details !== "function")
+    throw malformed('"details" must be a function that returns the rows for some digests');
   const call = callOptionsOf(options);
   if (endpoint === undefined && call.as !== undefined)
     throw malformed('a report has the changes of all callers. Leave out "as"');
@@ -62,6 +66,7 @@ export async function makeReport(
   const source = {
     ...{ pem: trust.serviceCertificate, title, issuer, timeZone },
     callers: callers ? proofs.callers({ ...call, until, record }) : undefined,
+    details: details && new DetailLines(client, trust, call, details, new LogNotices(client, call, since, prefix)),
     pages: proofs.pages({ ...call, since, until, endpoint, record, ...("prefix" in options && { prefix }) }),
   };
   const parts = fileParts({ ...source, version: 1 }, (read) => {

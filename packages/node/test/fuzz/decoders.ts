@@ -24,7 +24,14 @@ import * as wireBasics from "@sealane/wire";
 import { type NodeId, seqno, utf8, view } from "@sealane/wire";
 import * as wireApi from "@sealane/wire/api";
 import * as wireChannel from "@sealane/wire/channel";
-import { parseAppendAnswer, parseEventsPage, parseJoinerApp, parseSetting } from "@sealane/wire/internal";
+import {
+  erasureIn,
+  erasureText,
+  parseAppendAnswer,
+  parseEventsPage,
+  parseJoinerApp,
+  parseSetting,
+} from "@sealane/wire/internal";
 import * as wireMessages from "@sealane/wire/messages";
 import * as wireSession from "@sealane/wire/session";
 import type { LoneCore } from "../lone-core.js";
@@ -207,6 +214,11 @@ export function decoders(world: LoneCore): Target[] {
     text("parsePosition", [txId, `${txId}-${ID.slice(0, 16)}`], wire.parsePosition),
     text("parseAddress", ["node.example:7001", "[::1]:7001"], wire.parseAddress),
     text("parseSetting", [`sealane://${ID}@node.example:8001,[::1]:8001/${ID}`], parseSetting),
+    text(
+      "erasureIn",
+      [erasureText({ digests: [ID, ID] }), erasureText({ before: "2026-01-01T00:00:00.000Z" })],
+      erasureIn,
+    ),
     text("fromHex", [ID], wire.fromHex),
     text("fromBase64", [wire.base64(some(90))], wire.fromBase64),
     bytes("fromUtf8", [utf8("Wega, Véga, 織女星")], wire.fromUtf8),

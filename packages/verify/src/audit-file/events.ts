@@ -11,7 +11,7 @@
 import { fromUtf8 } from "@sealane/wire";
 import { membersIn } from "../proof/document.js";
 import { ExportCheck } from "../proof/export-check.js";
-import type { ExportFacts, ProvenChange, SidePart } from "../proof/facts.js";
+import type { ExportFacts, NoticePart, ProvenChange, SidePart } from "../proof/facts.js";
 import type { ProofOptions } from "../proof/page-check.js";
 import { blamePage, sideOptions, sidePart } from "../proof/side-part.js";
 import { BATCHES, changesOf, eventsIn, type ListedEvent, NOTICES, readErased } from "./batches.js";
@@ -40,6 +40,8 @@ export interface AuditFacts extends ExportFacts {
   readonly erasures?: SidePart;
   /** The period has events of other logs only. So **nothing signs the name of this log.** */
   readonly hasOtherLogsOnly?: true;
+  /** In a file with details, these account for those that are erased or expired. */
+  readonly notices?: readonly NoticePart[];
 }
 
 /** Like `ExportCheck`, also for an audit log. It keeps its notices, and the rows of a state. */

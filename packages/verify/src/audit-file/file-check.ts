@@ -1,16 +1,19 @@
 /** Gives each line of an auditor's file to its check (docs/spec/proofs.md §7). */
 import { PROGRAM_SUFFIX } from "@sealane/wire";
+import { DetailsCheck } from "../details/details-check.js";
+import { detailedIn } from "../details/digests.js";
 import type { Finding } from "../kinds.js";
 import { CallersCheck } from "../proof/callers.js";
 import { membersIn, STATE_PAGES } from "../proof/document.js";
 import { falseProof, malformed } from "../proof/errors.js";
 import type { ProofOptions } from "../proof/page-check.js";
 import { StateCheck } from "../proof/state-check.js";
+import { isProof } from "../proof/verify-proof.js";
 import { ReceiptError } from "../receipt/errors.js";
 import type { VerifyOptions } from "../verdict.js";
 import { type AnchorDemands, Anchors } from "../witness/anchors.js";
 import { type PagePaths, pathIn } from "../witness/page-paths.js";
-import { AuditFileCheck, type AuditRow, isEventsFormat } from "./events.js";
+import { type AuditFacts, AuditFileCheck, type AuditRow, isEventsFormat } from "./events.js";
 import { type AuditFileHead, readAuditLines } from "./lines.js";
 
 const CALLERS_FORMAT = "sealane/callers/1";
@@ -27,8 +30,9 @@ export async function checkFile(
     onRows,
     onProgress,
     isKnownViewer,
+    details: demandsDetails,
     ...trust
-  }: ProofOptions & Pick<VerifyOptions, "onRows" | "onProgress" | "isKnownViewer">,
+  }: ProofOptions & Pick<VerifyOptions, "onRows" | "onProgress" | "isKnownViewer" | "details">,
   demands: AnchorDemands,
 ): Promise<{ readonly finding: Finding; readonly anchors: Anchors; readonly hasUnverifiedCallers: boolean }> {
   let hasUnverifiedCallers = false;
@@ -42,12 +46,25 @@ export async function checkFile(
     file?.anchors.date(rows);
     hasUnverifiedCallers ||= rows.some(({ caller }) => caller?.endsWith(PROGRAM_SUFFIX));
     onProgress?.(rows.length, file?.time);
-    await onRows?.(rows, file?.time);
+    await onRows?.(demandsDetails ? rows.map(withDemandedDetails) : rows, file?.time);
   }
   if (file === undefined) throw new TypeError("a file without a head has thrown before");
   const finding = await file.end();
   if (onRows !== undefined) for (const rows of file.lastRowGroups()) await onRows(rows, file.time);
-  return { finding, anchors: file.anchors, hasUnverifiedCallers };
+  const isDemanded = demandsDetails === true && finding.kind === "audit-file";
+  const judged = isDemanded ? { ...finding, facts: withDemandedCounts(finding.facts) } : finding;
+  return { finding: judged, anchors: file.anchors, hasUnverifiedCallers };
+}
+
+function withDemandedDetails(row: AuditRow): AuditRow {
+  return row.details !== undefined || detailedIn(row) === undefined ? row : { ...row, details: { state: "missing" } };
+}
+
+function withDemandedCounts(facts: AuditFacts): AuditFacts {
+  const { details } = facts;
+  return details?.notIncluded
+    ? { ...facts, details: { ...details, missing: details.notIncluded, notIncluded: 0 } }
+    : facts;
 }
 
 class FileCheck {
@@ -56,6 +73,7 @@ class FileCheck {
   readonly #options: ProofOptions;
   readonly #paths: PagePaths | undefined;
   readonly #keepsValues: boolean;
+  readonly #details: DetailsCheck<AuditRow> | undefined;
   #callers: CallersCheck | undefined;
   #own: AuditFileCheck | StateCheck | undefined;
   /** Whether the last line was a path. */
@@ -68,6 +86,7 @@ class FileCheck {
     this.anchors = anchors;
     this.#paths = anchors.paths;
     this.#options = { ...trust, onLeaf: this.#paths?.onLeaf };
+    this.#details = head.hasDetails ? new DetailsCheck(this.#options) : undefined;
   }
 
   get time(): number | undefined {
@@ -87,11 +106,13 @@ class FileCheck {
       this.#hasPath = true;
       return [];
     }
+    if (this.#details?.awaitsLine) return this.#addDetails(this.#details, line);
     const { format, ...others } = this.#own === undefined ? membersIn(line) : {};
     if (format === CALLERS_FORMAT && Object.keys(others).length > 0) throw malformed("a line has an unknown member");
+    if (this.#details !== undefined && (isEventsFormat(format) || STATE_PAGES.has(format)))
+      throw malformed("only the file of a period can have details");
     const isPage = format !== CALLERS_FORMAT && !isEventsFormat(format);
-    if (this.#paths !== undefined && this.#hasPath !== isPage) throw malformed("a page has no path");
-    this.#hasPath = false;
+    this.#usePath(isPage);
 
     if (this.#callers?.hasEnded === false) await this.#callers.add(line);
     else if (!isPage && this.#callers !== undefined) throw malformed("its callers do not belong to its pages");
@@ -103,9 +124,23 @@ class FileCheck {
       const rows = await this.#own.add(line);
       this.#lastPage = line;
       const callers = this.#callers;
-      return callers === undefined ? rows : rows.map((row) => ({ ...row, user: callers.userOf(row) }));
+      const withUsers = callers === undefined ? rows : rows.map((row) => ({ ...row, user: callers.userOf(row) }));
+      return this.#details?.addPage(withUsers) ?? withUsers;
     }
     return [];
+  }
+
+  async #addDetails(details: DetailsCheck<AuditRow>, line: string): Promise<readonly AuditRow[]> {
+    const isNotice = isProof(line);
+    this.#usePath(isNotice);
+    if (!isNotice) return details.addLine(line);
+    await details.addNotice(line);
+    return [];
+  }
+
+  #usePath(isPage: boolean): void {
+    if (this.#paths !== undefined && this.#hasPath !== isPage) throw malformed("a page has no path");
+    this.#hasPath = false;
   }
 
   async end(): Promise<Finding> {
@@ -117,7 +152,8 @@ class FileCheck {
     this.anchors.dateEnd(this.#lastPage, facts);
     const callers = await this.#callers?.end(facts, "until" in facts ? facts.until : facts.at + 1);
     const more = callers && { callers };
-    if ("until" in facts) return { kind: "audit-file", facts: { ...facts, ...more }, viewer };
+    if ("until" in facts)
+      return { kind: "audit-file", facts: { ...facts, ...more, ...(await this.#details?.end(facts)) }, viewer };
     return { kind: "state-file", facts: { ...facts, ...more }, viewer };
   }
 }

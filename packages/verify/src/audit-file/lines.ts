@@ -25,8 +25,12 @@ const DATA_END = "end";
 const VERSION = 2;
 /** Version 3 has a time stamp of entries of which a restore has lost some. */
 const FORK_VERSION = 3;
-/** Exactly the files with a time zone have version 4. They may have all that the others have. */
+/** Version 4 has a time zone. It may have all that the earlier ones have. */
 const ZONE_VERSION = 4;
+/**
+ * Exactly the files with the details of their events have version 5. They may have all else too.
+ */
+const DETAILS_VERSION = 5;
 /** The form of a name such as `Europe/Berlin`, or of an offset such as `+05:30`. */
 const ZONE = /^[\w+/:-]{1,64}$/;
 /** A page has about 24 MiB at most. An escape of `auditFilePage` counts as one character. */
@@ -54,6 +58,8 @@ export interface AuditFileHead {
   readonly issuer?: string | undefined;
   /** The page shows times in this zone, such as `Europe/Berlin`. */
   readonly timeZone?: string | undefined;
+  /** Each page is followed by the details of its events. */
+  readonly hasDetails?: boolean | undefined;
 }
 
 /** Whether a file begins as a web page does, and so is no other kind of proof. Give 64 bytes. */
@@ -98,12 +104,14 @@ export function firstLine(
     title,
     issuer,
     timeZone,
+    hasDetails,
   }: { readonly version?: 1 | 2 | undefined } & Omit<AuditFileHead, "viewer" | "serviceCertificate"> = {},
 ): string {
   const stamps = timestamps && fileTimestamps.write(timestamps);
   let needed: number = (title ?? issuer) === undefined ? version : VERSION;
   if (hasFork(timestamps)) needed = FORK_VERSION;
   if (timeZone !== undefined) needed = ZONE_VERSION;
+  if (hasDetails) needed = DETAILS_VERSION;
   return auditFilePage(
     JSON.stringify({
       version: needed,
@@ -203,10 +211,13 @@ export async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<
   const { version, serviceCertificate, checkpoint, timestamps, title, issuer, timeZone, ...others } = membersIn(
     line.value,
   );
-  if (typeof version === "number" && version > ZONE_VERSION)
+  if (typeof version === "number" && version > DETAILS_VERSION)
     throw new ReceiptError("malformed", `the file has version ${version}. Use a newer release of Sealane`);
+  const hasDetails = version === DETAILS_VERSION;
+  const hasZone = version === ZONE_VERSION || (hasDetails && timeZone !== undefined);
   const isKnown =
-    (version === VERSION ||
+    (hasDetails ||
+      version === VERSION ||
       version === FORK_VERSION ||
       version === ZONE_VERSION ||
       (version === 1 && (checkpoint ?? title ?? issuer) === undefined)) &&
@@ -217,12 +228,19 @@ export async function readFirstLine(lines: AsyncIterator<string>): Promise<Omit<
     isOptionalText(title) &&
     isOptionalText(issuer) &&
     isOptionalText(timeZone) &&
-    (version === ZONE_VERSION ? ZONE.test(timeZone ?? "") : timeZone === undefined);
+    (hasZone ? ZONE.test(timeZone ?? "") : timeZone === undefined);
   try {
     const stamps = timestamps === undefined ? undefined : fileTimestamps.read(timestamps);
-    const fitsForks = version === ZONE_VERSION || hasFork(stamps) === (version === FORK_VERSION);
+    const fitsForks = hasDetails || version === ZONE_VERSION || hasFork(stamps) === (version === FORK_VERSION);
     if (isKnown && hasText && fitsForks && !line.value.includes("<")) {
-      const head = { serviceCertificate, checkpoint, title, issuer, ...(timeZone !== undefined && { timeZone }) };
+      const head = {
+        serviceCertificate,
+        checkpoint,
+        title,
+        issuer,
+        ...(timeZone !== undefined && { timeZone }),
+        ...(hasDetails && { hasDetails }),
+      };
       if (timestamps === undefined) return head;
       if (checkpoint !== undefined) return { ...head, timestamps: stamps };
     }

@@ -4,7 +4,7 @@
  * event is about something else.
  */
 import { fieldsOf, utf8 } from "@sealane/wire";
-import type { ProvenChange, UserRecord } from "../proof/facts.js";
+import type { EventDetails, ProvenChange, UserRecord } from "../proof/facts.js";
 import { DEPTH, falseFile, type Opened, plainText, rawMembers, strictly } from "./layers.js";
 import type { Absence, Gap, Notice, Notices } from "./notices.js";
 import { RowTag } from "./row-tag.js";
@@ -30,6 +30,8 @@ export interface AuditRow extends ProvenChange {
   readonly copies?: number;
   /** Only in a file with callers. It is null if the file shows no record of this caller. */
   readonly user?: UserRecord | null;
+  /** Only for an event with details, if the file was made with them or the reader demands them. */
+  readonly details?: EventDetails;
 }
 
 /** The optional members are there only if they say something. */

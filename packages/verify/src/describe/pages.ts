@@ -8,6 +8,7 @@ import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, unan
 import type { ProofFacts, Recovery, SidePart, StateFacts } from "../proof/facts.js";
 import { openRecoveries } from "../proof/open-recoveries.js";
 import { quoted, visibleText } from "../visible-text.js";
+import { detailWords } from "./details.js";
 import { eventWords } from "./events.js";
 import { keyWords } from "./keys.js";
 import { logWords } from "./logs.js";
@@ -104,7 +105,9 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   const period = events?.isState ? [] : [field("From", iso(facts.since)), field("Before", iso(facts.until))];
   const about = keyWords(facts, checked.asked);
   const own = logWords(facts, about.name);
-  const fields = [...period, ...(log?.fields ?? [field("Map", facts.map), ...about.fields, ...own.fields])];
+  const details = detailWords(facts);
+  const ofMap = [field("Map", facts.map), ...about.fields, ...own.fields, ...details.fields];
+  const fields = [...period, ...(log?.fields ?? ofMap)];
   const parts =
     events === undefined
       ? [
@@ -117,7 +120,9 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
           limit("An event says what the database said, also about who made the change."),
         ];
   if (facts.erasures !== undefined) parts.push(sideWords(facts.erasures, facts, checked, "each erasure and notice"));
-  parts.push(...(log?.limits ?? [...about.parts, ...own.parts]));
+  const notice = facts.notices?.find(({ confirmedBy }) => confirmedBy === undefined) ?? facts.notices?.[0];
+  if (notice !== undefined) parts.push(sideWords(notice, facts, checked, "each notice of erasure in this file"));
+  parts.push(...(log?.limits ?? [...about.parts, ...own.parts, ...details.parts]));
   if (events?.missing) parts.push(limit("Some events were changed or removed, and the ledger has no record of that."));
   if (!isOver) parts.push(limit(`The period had not ended at ${iso(facts.issuedAt)}. More changes can follow.`));
   if (hasOlder) parts.push(limit("An earlier release may have written in this period. Its changes cannot be shown."));
@@ -126,8 +131,8 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
   else if (hasOpenRecovery(facts, checked)) state = "may be incomplete because of a recovery or restore";
   else if (mayHideRecovery(facts)) state = "may lack changes, if a recovery has lost some";
   else if (levelOfPages(facts, checked.isWitnessed === true) === "unconfirmed") state = "may not be complete";
-  const lack = (log ?? own).state;
-  let title = `${log?.subject ?? "The period"} ${lack ?? state}: ${log?.count ?? own.count + about.inMap + about.doubt}`;
+  const lack = (log ?? own).state ?? details.state;
+  let title = `${log?.subject ?? "The period"} ${lack ?? state}: ${log?.count ?? own.count + about.inMap + about.doubt + details.count}`;
   const isNameOpen = facts.hasOtherLogsOnly === true && checked.isLogAsked !== true;
   if (isNameOpen) {
     title = `The period has events of other logs, and none of ${quoted(events?.log ?? "")}`;

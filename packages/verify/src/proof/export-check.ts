@@ -1,6 +1,7 @@
 /** Verifies the changes of a map in a period, page by page (docs/spec/proofs.md §5.2). */
 
 import { equalBytes, formatTxId, type TxId } from "@sealane/wire";
+import { detailedIn } from "../details/digests.js";
 import { ShownCodecs } from "../keys/reading.js";
 import { compareBytes } from "./bytes.js";
 import { confirmExport } from "./confirm.js";
@@ -38,6 +39,7 @@ export class ExportCheck {
   #page: ExportPage | undefined;
   #listed: Listed | undefined;
   #changes = 0;
+  #detailed = 0;
   #start: "shown" | "zero" | undefined;
   /** The view of the last transaction before the period. */
   #viewBefore: number | undefined;
@@ -72,6 +74,7 @@ export class ExportCheck {
     if (page.prefix.length > 0) for (const change of changes) this.#codecs.add(change);
     this.#numbers.add(page, changes);
     this.#changes += changes.length;
+    for (const change of changes) if (detailedIn(change) !== undefined) this.#detailed += 1;
     this.#page = { ...page, transactions: [] };
     this.#isAdding = false;
     return changes;
@@ -102,7 +105,8 @@ export class ExportCheck {
             ...(start === "zero" && { isLinkedFromZero: true as const }),
           }
         : { ...recordedFacts(page.statement, { ...period, keyCodecs, type: "period" }, recoveries), isOver: true };
-    const notes = { ...notesOf(page), ...this.#numbers.facts(page) };
+    const details = { shown: 0, erased: 0, expired: 0, missing: 0, notIncluded: this.#detailed };
+    const notes = { ...notesOf(page), ...this.#numbers.facts(page), ...(this.#detailed > 0 && { details }) };
     const facts = { ...rooted.anchor, ...period, ...vouched, ...notes, ...this.#codecs.facts(keyCodecs) };
     return confirmExport(facts, this.#options.reference);
   }

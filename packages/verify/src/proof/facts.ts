@@ -132,6 +132,35 @@ export interface ExportFacts extends Anchor, Recoveries, Confirmation, Support, 
   readonly hasOlder: boolean;
   /** Links show the whole period, if no release before 0.3.0 has written in it. */
   readonly isLinkedFromZero?: true;
+  /** Only a file that has events with details, or was made with `details`, has this. */
+  readonly details?: DetailCounts;
+}
+
+/** How many events have details in each state (docs/spec/proofs.md §5.12). */
+export interface DetailCounts {
+  readonly shown: number;
+  readonly erased: number;
+  readonly expired: number;
+  /** These have neither a text nor a notice. Such a file is never `proven`. */
+  readonly missing: number;
+  /** The file was made without `details`, and the reader has not demanded them. */
+  readonly notIncluded: number;
+}
+
+/** The details of one event. A file with a false text is refused, so no row has that state. */
+export type EventDetails =
+  | { readonly state: "shown"; readonly text: string }
+  | { readonly state: "erased" | "expired"; readonly notice: ProvenNotice }
+  | { readonly state: "missing" };
+
+/** The event that has declared an erasure. */
+export interface ProvenNotice extends Pick<ProvenChange, "txId" | "time" | "caller"> {
+  readonly key: string;
+}
+
+export interface NoticePart extends ProvenNotice, SidePart {
+  /** How many events of the file it accounts for. */
+  readonly events: number;
 }
 
 /**

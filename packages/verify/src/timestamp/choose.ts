@@ -106,7 +106,8 @@ async function needsOf(file: FileContent, all: readonly Logged[], timeline: Time
     const page = membersIn(line);
     if (page.format === EVENTS_FORMAT_3)
       gathered = { since: Number(page.since), until: Number(page.until), entries: [] };
-    if (!Array.isArray(page.transactions)) continue;
+    // The proof of a notice of erasure is the only page with a key in an auditor's file.
+    if (!Array.isArray(page.transactions) || (evidence.kind !== "proof" && "key" in page)) continue;
     const span = spanOf(page);
     // Callers and notices come first. Only the last export of any other file has its changes.
     if (needs === undefined || page.cursor === undefined) {

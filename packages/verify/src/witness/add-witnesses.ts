@@ -46,9 +46,12 @@ export async function* addWitnesses(
     return;
   }
   let start = "";
-  const lines = readAuditLines(evidence.content, ({ viewer, serviceCertificate, title, issuer, timeZone }) => {
-    start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note, timestamps, title, issuer, timeZone })}`;
-  });
+  const lines = readAuditLines(
+    evidence.content,
+    ({ viewer, serviceCertificate, title, issuer, timeZone, hasDetails }) => {
+      start = `${viewer}\n${DATA_START}\n${firstLine(serviceCertificate, { version: 2, checkpoint: note, timestamps, title, issuer, timeZone, hasDetails })}`;
+    },
+  );
   for await (const line of lines) {
     if (pathIn(line) !== undefined) continue;
     const seqnos = seqnosIn(line);

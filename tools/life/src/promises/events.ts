@@ -1,5 +1,9 @@
-/** Each event stays as it was, with its caller and id. Numbers have no gap, and no key returns. */
+/**
+ * Each event stays as it was, with its caller and id. Numbers have no gap, and no key returns. A
+ * report shows the details that were kept, and has the notice for those that were erased.
+ */
 import { rejects } from "node:assert";
+import { createHash, createHmac } from "node:crypto";
 import type { AppendedEvent, EventsOptions, RecordsClient } from "@sealane/client";
 import { fromUtf8 } from "@sealane/wire";
 import type { Mark } from "../model.js";
@@ -8,6 +12,7 @@ import { same } from "./evidence.js";
 import type { Asked, Check } from "./promise.js";
 
 const PROMISE = "events";
+const PEOPLE = "people/";
 const PREFIXES = ["", "acme/", ""];
 
 interface Appended {
@@ -22,6 +27,7 @@ interface Appended {
 export function events(service: Service): Check {
   const { model, users, crypto } = service;
   const appended: Appended[] = [];
+  const rows: { readonly digest: string; readonly salt: string; readonly text: string }[] = [];
   let rounds = 0;
 
   function kept(): Appended[] {
@@ -41,6 +47,22 @@ export function events(service: Service): Check {
       same("the key of an event", key.replace(/-[0-9a-f]{8}$/, ""), prefix + `${number}`.padStart(10, "0"));
       same("the earlier events with its key", appended.filter(({ event }) => event.key === key).length, 0);
       appended.push({ event: { key, txId, value, caller: user?.id }, prefix, id: named(at).id, mark: model.mark });
+    }
+    for (const name of ["kept", "erased"]) {
+      // `conceal` would draw a salt that no seed repeats.
+      const id = `${rounds}.${name}`;
+      const [salt, text] = [createHash("sha256").update(id).digest(), JSON.stringify({ name })];
+      const digest = createHmac("sha256", salt).update(text).digest("hex");
+      const own = { details: { hmacSha256: digest } };
+      const { key, txId } = await service.ask(node, (client) => client.append(own, { id, prefix: PEOPLE }), user);
+      appended.push({ event: { key, txId, value: own, caller: user?.id }, prefix: PEOPLE, id, mark: model.mark });
+      if (name === "kept") rows.push({ digest, salt: salt.toString("hex"), text });
+      else
+        await service.ask(
+          node,
+          async (client) => client.noteErasure?.({ digests: [digest] }, { prefix: PEOPLE }),
+          user,
+        );
     }
   }
 
@@ -68,6 +90,19 @@ export function events(service: Service): Check {
       await requireReported(client, { from, to: new Date(from.getTime() + 1) }, crypto);
       const to = new Date(found[Math.floor(found.length / 2)]?.time ?? "");
       if (from < to) await requireReported(client, { from, to, prefix: "acme/" }, crypto);
+      const earlier = found.filter(({ key, time }) => key.startsWith(PEOPLE) && new Date(time) < to);
+      if (earlier.length === 0) return;
+      let counts: unknown;
+      const file = await client.report({
+        ...{ from, to, prefix: PEOPLE, crypto, endpoint: "/node/maps/records/changes" },
+        details: (digests) => rows.filter(({ digest }) => digests.includes(digest)),
+        onPage({ facts }) {
+          counts = facts?.details;
+        },
+      });
+      await file.pipeTo(new WritableStream());
+      const [shown, erased] = [Math.ceil(earlier.length / 2), Math.floor(earlier.length / 2)];
+      same("the details in a report", counts, { shown, erased, expired: 0, missing: 0, notIncluded: 0 });
     },
   };
 }

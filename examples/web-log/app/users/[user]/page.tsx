@@ -1,7 +1,19 @@
+import { redirect } from "next/navigation";
 import type { ReactNode } from "react";
-import { eventsOf } from "../../log";
+import { eventsOf, noteErasure } from "../../log";
+import { digestsOf, remove } from "../../people";
 
 export const dynamic = "force-dynamic";
+
+/** Let only your data-protection officer do this, and take their id from your session. */
+async function forget(form: FormData): Promise<void> {
+  "use server";
+  const user = String(form.get("user"));
+  const digests = digestsOf(user);
+  await noteErasure(digests, "privacy-office"); // This comes first, so that a crash leaves no gap.
+  remove(digests);
+  redirect(`/users/${encodeURIComponent(user)}`);
+}
 
 export default async function Events({ params }: { params: Promise<{ user: string }> }): Promise<ReactNode> {
   const user = decodeURIComponent((await params).user);
@@ -22,6 +34,11 @@ export default async function Events({ params }: { params: Promise<{ user: strin
     <>
       <h1>The newest events of {user}</h1>
       {items.length === 0 ? <p>There are none yet.</p> : <ul>{items}</ul>}
+      <form action={forget}>
+        <button type="submit" name="user" value={user}>
+          Forget this user
+        </button>
+      </form>
     </>
   );
 }

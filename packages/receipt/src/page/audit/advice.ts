@@ -11,6 +11,8 @@ interface Findings {
   readonly isBroken: boolean;
   /** Whether the numbers of a log show a fault. */
   readonly hasBrokenLog: boolean;
+  /** Whether details of events are missing. */
+  readonly lacksDetails?: boolean;
   readonly level: Level;
   readonly hasOwnCertificate: boolean;
   /** Whether the file has a checkpoint, which witnesses may have signed. */
@@ -43,6 +45,8 @@ export function adviceOf(findings: Findings): Advice {
   let summary = isProven || level === "unconfirmed" ? SUMMARIES[level] : OPEN;
   if (hasBrokenLog)
     summary = "Do not rely on this report. Events must never change, and their numbers must have no gap.";
+  else if (findings.lacksDetails)
+    summary = "The details of some events are missing, and the report has no notice that anybody has erased them.";
   else if (isBroken) summary = "Do not rely on this report. Rows were changed or removed without a record.";
   else if (!hasOwnCertificate) summary = isProven ? UNKNOWN_ISSUER : `${UNKNOWN_ISSUER} ${OPEN}`;
   const steps = [

@@ -2,10 +2,11 @@
  * Lays out the changes of a map: a column for each member of its values, and what each replaced.
  */
 import type { AuditRow, UserRecord } from "@sealane/verify";
-import { looksLikeEvent } from "@sealane/verify/internal";
+import { erasureBy, looksLikeEvent } from "@sealane/verify/internal";
 import { COLUMNS_MAX, cellText, columnsOf, decoded, iso } from "@sealane/verify/parts";
 import { type CodecForm, formatTxId, hex, migrationOf, PROGRAM_SUFFIX } from "@sealane/wire";
 import { callerParts } from "@sealane/wire/internal";
+import { detailsCell, noticeCell } from "./details.js";
 import { type Content, fieldsOf, hasMembers, memberCell, pastOf, wholeCell } from "./fields.js";
 import { type Cell, type Line, NO_CALLER, type Row, type Table, UNVERIFIED } from "./rows.js";
 import { Zone } from "./time.js";
@@ -26,6 +27,8 @@ interface Change {
   readonly value: Content;
   /** The last value of the same key in this file. */
   readonly earlier: Content | undefined;
+  /** What an event's details say, or what a notice of erasure does. */
+  readonly details: Cell | undefined;
   readonly after: Row;
 }
 
@@ -47,10 +50,15 @@ export class ChangeRows {
     this.#zone = zone;
   }
 
-  add({ time, caller, key, value, txId, absent = "removed", user, codecs, event }: AuditRow): void {
+  add(row: AuditRow): void {
+    const { time, caller, key, value, txId, absent = "removed", user, codecs, event, details } = row;
+    const erasure = erasureBy(row);
     const line = value === undefined ? { mark: absent, text: "" } : lineOf(value, codecs?.value);
     const isJson = typeof line === "string" && (codecs?.value ?? "json") === "json";
-    const members = isJson ? columnsOf(line) : undefined;
+    let members = isJson ? columnsOf(line) : undefined;
+    // The column of the details says these in words.
+    if (erasure !== undefined) members = new Map();
+    else if (members && details) members = new Map([...members].filter(([name]) => name !== "details"));
     for (const [name, text] of members ?? []) {
       if (this.#members.size < CSV_COLUMNS_MAX) this.#members.add(name);
       else if (!this.#members.has(name)) this.#needsRest = true;
@@ -66,6 +74,7 @@ export class ChangeRows {
       warning: event === "changed" ? CHANGED_EVENT : event === undefined && looksLikeEvent(key) ? NO_EVENT : undefined,
       value: members ?? line,
       earlier: this.#last.get(id),
+      details: erasure ? noticeCell(erasure, this.#zone) : details && detailsCell(details, this.#zone),
       after: [formatTxId(txId), ...(user === undefined ? [] : [userCell(user)])],
     });
     if (value === undefined) this.#last.delete(id);
@@ -77,16 +86,24 @@ export class ChangeRows {
     const first = [`Time (${this.#zone.name})`, "Caller", keyLabel];
     const names = [...this.#members];
     const hasRest = this.#needsRest || names.length === 0;
-    const rows: Row[] = this.#changes.map(({ before, key, warning, value, earlier, after }) => [
+    const hasDetails = this.#changes.some(({ details }) => details !== undefined);
+    const rows: Row[] = this.#changes.map(({ before, key, warning, value, earlier, details = "", after }) => [
       ...before,
       isMarked && warning !== undefined ? [key, warning] : key,
       ...names.map((name) => memberCell(name, value, earlier)),
       ...(hasRest ? [this.#restCell(value, earlier)] : []),
+      ...(hasDetails ? [details] : []),
       ...after,
     ]);
     const values = [...names.map((text) => ({ text })), ...(hasRest ? [names.length === 0 ? "Value" : "Other"] : [])];
     const table = {
-      labels: [...first, ...values, "Transaction", ...(this.#hasUsers ? ["Caller had"] : [])],
+      labels: [
+        ...first,
+        ...values,
+        ...(hasDetails ? ["Details"] : []),
+        "Transaction",
+        ...(this.#hasUsers ? ["Caller had"] : []),
+      ],
       rows,
       values: { start: first.length, end: first.length + values.length },
       hasUnverifiedCallers: this.#hasUnverifiedCallers,

@@ -177,6 +177,7 @@ function accepted(
     isProven: result === "proven",
     isBroken: headline.tone === "bad",
     hasBrokenLog: isBroken(facts),
+    lacksDetails: "details" in facts && facts.details.missing > 0,
     level,
     hasOwnCertificate,
     hasCheckpoint,
