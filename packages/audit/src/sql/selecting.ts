@@ -4,7 +4,7 @@
  * People read the view in sessions of their own, with any search path. So each function that it
  * calls either names the schema of what it uses, or sets the path.
  */
-import { DEPTH } from "@sealane/receipt/audit";
+import { HAS_CONTENT } from "../events/content.js";
 import { BATCH_EVENTS_MAX, SELECTION_VALUES_MAX } from "../limits.js";
 import { OWN_PATH } from "./settings.js";
 
@@ -12,9 +12,6 @@ import { OWN_PATH } from "./settings.js";
 const TRIMMED = "sealane_audit.trimmed";
 /** The triggers of release 0.3.0 wrote this before the log was migrated, or afterwards. */
 const IS_OF_030 = `(e.digest is not null or (e.kind is null and e.data ^@ '{"table" : ') is true)`;
-/** Without `case`, the planner would expect a few such events, and read all numbers for each. */
-const shownIf = (condition: string): string =>
-  `case when e.notice is null and ${condition} then coalesce(e.depth, ${DEPTH.whole}) > ${DEPTH.head} end`;
 
 /** See the invariant in forgetting.ts. */
 export const HOLD_COLUMNS = `
@@ -71,8 +68,8 @@ export const SELECTING = String.raw`
   create function sealane_audit.versions_of_030(e events)
   returns table (at timestamptz, what text, name text, version text, data jsonb, person text, who text)
   language sql stable rows 1 ${OWN_PATH} as $$
-    select coalesce(e.at, (own->>'at')::timestamptz), coalesce(e.what, own->>'what'), (select settings->>'table' from tables where id = table_of(e)),
-      side, coalesce(own->side, own->'data'), coalesce(case side when 'after' then e.persons[2] end, e.persons[1]), coalesce(e.who, own->>'who')
+    select (own->>'at')::timestamptz, own->>'what', (select settings->>'table' from tables where id = table_of(e)),
+      side, coalesce(own->side, own->'data'), coalesce(case side when 'after' then e.persons[2] end, e.persons[1]), own->>'who'
     from as_jsonb(coalesce(e.event, e.data)) as own
     left join unnest('{before,after}'::text[]) as side on jsonb_typeof(own->side) = 'object'
   $$;
@@ -112,36 +109,38 @@ export const SELECTING = String.raw`
     ) as b, unnest(ids) with ordinality as one (id, n) where spans @> (base + n)
   $$;`;
 
-/** It has no line for a notice, or for an event that has no number or no content. */
+/**
+ * It reads each event once, by its id. The columns of `events` have no statistics, so a planner
+ * with a choice would copy them all into temporary files, or read all numbers for each of them.
+ */
 export const VIEW = `
   create or replace view sealane_audit.versions as
-  with numbers as not materialized (
-    select base + n as number, ids[n] as id, (base + n <@ (select nullif(current_setting('${TRIMMED}', true), '')::int8multirange)) is true as is_trimmed
-    from (select last - cardinality(ids) as base, ids[:] from batches offset 0) as b, generate_subscripts(ids, 1) as n
-  ), known as materialized (
+  with known as materialized (
     select id, settings->>'table' as name, array(
       select (select c->>'name' from jsonb_array_elements(settings->'columns') as c where (c->>'slot')::int = slot)
       from generate_series(1, (settings->>'top')::int) as slot) as names
     from tables
   )
-  select n.number, e.at, e.what, t.name as "table", side.version,
+  select n.number, coalesce(old.at, e.at) as at, coalesce(old.what, e.what) as what,
+    coalesce(t.name, old.name) as "table", coalesce(side.version, old.version) as version,
     encode(case side.version when 'before' then coalesce(e.from_tag, e.to_tag) else e.to_tag end, 'base64') as "row",
-    named_row(e.layout, case side.version when 'before' then e.before else e.after end, t.names) as data,
-    e.persons[case side.version when 'before' then 2 else 1 end] as person, e.kind,
-    case when not is_trimmed then coalesce(e.who, e.login) end as who
-  from numbers as n join events as e using (id)
+    case when t.id is null then coalesce(old.data, case when not e.is_old then as_jsonb(e.data) end)
+      else named_row(e.layout, case side.version when 'before' then e.before else e.after end, t.names) end as data,
+    coalesce(old.person, e.persons[case side.version when 'before' then 2 else 1 end]) as person, e.kind,
+    case when not is_trimmed then coalesce(e.who, e.login, old.who) end as who
+  from (select last - cardinality(ids) as base, ids[:] from batches offset 0) as b
+    cross join generate_subscripts(ids, 1) as place
+    cross join lateral (select base + place as number,
+      (base + place <@ (select nullif(current_setting('${TRIMMED}', true), '')::int8multirange)) is true as is_trimmed) as n
+    cross join lateral (
+      select at, what, table_id, table_name, from_tag, to_tag, layout, before, after, data, persons, kind, who, login,
+        ${IS_OF_030} as is_old, case when ${IS_OF_030} then e end as whole
+      from events as e where id = ids[place] and notice is null and ${HAS_CONTENT} limit 1) as e
     left join successors() as s on s.id = e.table_id and s.name = e.table_name
-    join known as t on t.id = coalesce(s.successor, e.table_id)
+    left join known as t on t.id = coalesce(s.successor, e.table_id)
+    left join lateral (select * from versions_of_030(e.whole) where e.is_old offset 0) as old on true
     left join (values ('before'), ('after')) as side (version)
-      on case side.version when 'before' then e.before is not null and not is_trimmed else e.after is not null end
-  where ${shownIf("e.table_id is not null")}
-  union all
-  select n.number, e.at, e.what, null, null, null, as_jsonb(e.data), e.persons[1], e.kind, coalesce(e.who, e.login)
-  from numbers as n join events as e using (id) where ${shownIf(`e.table_id is null and not ${IS_OF_030}`)}
-  union all
-  select n.number, old.at, old.what, old.name, old.version, null, old.data, old.person, null, old.who
-  from numbers as n join events as e using (id), versions_of_030(e) as old
-  where ${shownIf(`e.table_id is null and ${IS_OF_030} and coalesce(e.event, e.data) is not null`)};`;
+      on case side.version when 'before' then e.before is not null and not is_trimmed else e.after is not null end;`;
 
 /** Whatever the default privileges say, only those may read the view who can read its tables. */
 export const VIEW_RIGHTS = `
