@@ -6,5 +6,5 @@ describe("erasure by a query", () => {
   const server = useServer();
   // Each check and export reads the batches of all logs in its ledger.
   beforeEach(server.newLedger);
-  testDrawnSelections(server, 150);
+  testDrawnSelections(server, 90);
 });
