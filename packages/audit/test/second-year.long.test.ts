@@ -31,8 +31,12 @@ test("the first row is proven after a new key, a replaced node and a recovery", 
     const audit = await attach({ ...options, tables: { invoices: {} } });
     await audit.baseline();
     await database.exec(`update invoices set cents = ${++years}`);
-    await audit.flush();
-    expect((await audit.check()).findings).toEqual([]);
+    await audit.record({ what: "login", person: "kept" });
+    await audit.record({ what: "login", person: "gone" });
+    const select = "select number from sealane_audit.versions where person like $1";
+    if (years === 1) await audit.hold("case", { select, values: ["kept"] });
+    await expect(audit.erase({ select, values: ["%"] })).rejects.toMatchObject({ code: "incomplete" });
+    expect(await audit.check()).toMatchObject({ findings: [], erased: years });
     const { events, facts } = await readFile(await fileOf(audit, { table: "invoices", key: 1 }), serviceCertificate);
     expect(events.flatMap(({ after }) => after?.cents ?? [])).toEqual([...Array(years + 1).keys()]);
     expect([describeExport(facts).isWhole, facts.recoveries.length]).toEqual([recoveries === 0, recoveries]);
