@@ -99,9 +99,9 @@ test("the queries of the manual erase and hold what it says", { timeout: 180_000
   await audit(0, "export --table users --at now --out users.html");
   await audit(1, `export --table users --at ${then} --out then.html`);
   expect(await Promise.all(["before", "after", "users", "then"].map((name) => verdictsOn(`${name}.html`)))).toEqual([
-    ["valid", 0],
-    ["valid", 14],
-    ["valid", 0],
+    ["proven", 0],
+    ["proven", 14],
+    ["proven", 0],
     ["limited", 1],
   ]);
 });
