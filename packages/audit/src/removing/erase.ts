@@ -129,12 +129,17 @@ async function choose(log: OpenLog, numbers: Numbers, holds: readonly StoredHold
   for (const group of groupsOf(all, STEP_EVENTS)) {
     const values = [numbersOf(spansOf(group)), null, null, oldColumnsOf(kinds)];
     const found = await log.slowQuery<Found & Facts & { tag: string | null }>(sql, ...values);
-    const tags = found.flatMap(({ tableId, tag }) => (kinds.tables.get(tableId ?? 0)?.isWatched && tag) || []);
-    const current = await currentWith(log, tags);
+    // A table that has been rebuilt has the same tags as the new one.
+    const living = found.filter(({ tableId, tag }) => tag !== null && kinds.tables.get(tableId ?? 0)?.isWatched);
+    const ids = await currentWith(
+      log,
+      living.flatMap(({ tag }) => tag ?? []),
+    );
+    const current = new Set(living.filter(({ id }) => ids.has(id)));
     for (const event of found) {
-      const { number, id, tableId, tag } = event;
+      const { number, id, tableId } = event;
       const hold = holds.find((each) => covers(each, event))?.name;
-      chosen.push({ number, id, tableId, hold, isCurrent: tag !== null && current.has(id) });
+      chosen.push({ number, id, tableId, hold, isCurrent: current.has(event) });
     }
   }
   return chosen;
