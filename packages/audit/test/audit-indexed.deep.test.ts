@@ -1,5 +1,6 @@
 /** What `erase`, holds and `history` read, and what the index keeps. */
 import { describe, expect, test } from "vitest";
+import { eventsSql } from "../src/events/search.js";
 import { erased } from "./reports.js";
 import { useServer } from "./server.js";
 import { expectExactIndex, listOf } from "./terms.js";
@@ -21,6 +22,13 @@ const customersSql = (first: number, last: number) => `
   insert into customers select n, 1, 'name ' || n from generate_series(${first}, ${last}) as n;
   insert into invoices select 3 * n + k, n, n + 1 from generate_series(0, 2) as k, generate_series(${first}, ${last}) as n`;
 
+async function buffersOf(app, owner): Promise<number> {
+  for (const each of [app, owner]) await each.query("select pg_stat_force_next_flush()");
+  const { rows } = await owner.query(`select sum(pg_stat_get_blocks_fetched(oid))::int as count from pg_class
+    where relnamespace::regnamespace::text in ('sealane_audit', 'public')`);
+  return rows[0].count;
+}
+
 describe("the index of the events", () => {
   const { newDatabase } = useServer();
 
@@ -32,12 +40,7 @@ describe("the index of the events", () => {
     await owner.query("select pg_reload_conf()");
     await audit.baseline();
     await app.query("update countries set name = 'new'");
-    const buffers = async () => {
-      for (const each of [app, owner]) await each.query("select pg_stat_force_next_flush()");
-      const { rows } = await owner.query(`select sum(pg_stat_get_blocks_fetched(oid))::int as count from pg_class
-        where relnamespace::regnamespace::text in ('sealane_audit', 'public')`);
-      return rows[0].count;
-    };
+    const buffers = () => buffersOf(app, owner);
     async function costs(first: number, last: number, id: number) {
       await app.query(`${customersSql(first, last)}; delete from customers where id = ${id}`);
       await audit.flush();
@@ -61,6 +64,15 @@ describe("the index of the events", () => {
     const [few, many] = [await costs(1, 1_024, 1_011), await costs(1_025, 8_190, 5_011)];
     for (const name of Object.keys(few)) expect(many[name], name).toBeLessThan(1.5 * few[name]);
     await expectExactIndex(shop);
+
+    // The index is asked once for a tag that many events give.
+    await owner.query("set search_path = sealane_audit");
+    const seen = [await buffers()];
+    for (const times of [1, 5_000]) {
+      await owner.query(`select from ${eventsSql({ tags: `array_fill(md5(''), '{${times}}')` })} as e`);
+      seen.push(await buffers());
+    }
+    expect(seen[2] - seen[1]).toBeLessThan(seen[1] - seen[0] + 1_000);
   });
 
   test("erase finds indexed events by a later person, and those of a late commit", async () => {

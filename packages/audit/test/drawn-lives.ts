@@ -10,7 +10,12 @@ import { expectExactReleases } from "./released.js";
 import { ALL_EVENTS, expectExactIndex } from "./terms.js";
 
 export function testDrawnLives(server, count: number): void {
-  testLives("drawn lives from %i on", lives, count, (drawn) => new Life(server, drawn));
+  testLives(
+    "drawn lives from %i on lose nothing of others, and nothing on hold",
+    lives,
+    count,
+    (drawn) => new Life(server, drawn),
+  );
 }
 
 class Life {

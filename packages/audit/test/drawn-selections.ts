@@ -6,13 +6,12 @@
 import { readFile } from "node:fs/promises";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { some, step, testLives } from "./lives.js";
 
 const [ID, A, B, REF, NOTE] = [0, 1, 2, 3, 4];
 const KEYS = ["primary key (#0)", "primary key (#0, #5)", "check (true)"];
 const NAMES = ["things", "Letter Box", "order"];
-const LIVES_AT_ONCE = 3;
 
-const step = (action: string, fields = {}) => fc.record({ action: fc.constant(action), ...fields });
 const [table, id, value] = [fc.nat(1), fc.nat(3), fc.constantFrom("1", "2", "o'3")];
 const term = fc.oneof(
   fc.record({ by: fc.constantFrom("column", "column", "parent"), table, column: fc.constantFrom(A, B), value }),
@@ -40,28 +39,13 @@ const schema = fc.record({
 const lives = fc.record({
   installer: fc.constantFrom("owner", "app"),
   schemas: fc.tuple(schema, schema),
-  steps: fc.array(any, { minLength: 25, maxLength: 45, size: "max" }),
+  steps: some(any, 25, 45),
 });
 
-/** SEALANE_SEED chooses other lives. A life mostly waits, so several run side by side. */
 export function testDrawnSelections(server, count: number): void {
-  const seed = Number(process.env.SEALANE_SEED ?? 1);
-  const all = fc.sample(lives, { seed, numRuns: count, unbiased: true });
   const seen = new Set<string>();
-  async function live(drawn) {
-    const life = new Life(server, drawn, seen);
-    await life.begin();
-    for (const [index, each] of [...drawn.steps, { action: "end" }].entries())
-      await life[each.action](each).catch((error) => {
-        error.message += `\nseed ${seed}, last step of ${JSON.stringify({ ...drawn, steps: drawn.steps.slice(0, index + 1) })}`;
-        throw error;
-      });
-  }
-  const firsts = [...all.keys()].filter((index) => index % LIVES_AT_ONCE === 0);
-  test.for(firsts)("drawn queries from life %i on erase what they select, and no more", async (first) => {
-    const ends = await Promise.allSettled(all.slice(first, first + LIVES_AT_ONCE).map(live));
-    for (const { reason } of ends) if (reason) throw reason;
-  });
+  const title = "drawn queries from life %i on erase what they select, and no more";
+  testLives(title, lives, count, (drawn) => new Life(server, drawn, seen));
   test("those lives have met each result", () => {
     expect([...seen].sort()).toEqual(["erased", "held", "in-table", "overwritten", "stale"]);
   });

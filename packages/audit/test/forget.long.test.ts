@@ -93,7 +93,7 @@ describe("forgetting", () => {
     expect(await audit.tablesWith("19")).toEqual([]);
   });
 
-  test("not even the owner can make an event without a person pass for erased", async () => {
+  test("a notice `erase` does not count for an event whose head allows none", async () => {
     const { app, owner, open } = await newDatabase(SHOP);
     const audit = await open(WATCHED);
     await app.query("insert into prices values ('a'), ('b')");

@@ -23,7 +23,7 @@ export function testLives(title: string, arbitrary, count: number, lifeOf): void
     }
   }
   const firsts = [...all.keys()].filter((index) => index % LIVES_AT_ONCE === 0);
-  test.for(firsts)(`${title} lose nothing of others, and nothing on hold`, async (first) => {
+  test.for(firsts)(title, async (first) => {
     const ends = await Promise.allSettled(all.slice(first, first + LIVES_AT_ONCE).map(live));
     const errors = ends.flatMap(({ reason }) => reason ?? []);
     if (errors.length > 0) throw errors[0];

@@ -23,7 +23,7 @@ async function notes(rows = GONE) {
   return { ...db, audit, has };
 }
 
-describe("drawn lives", () => testDrawnSelections(server, 6));
+describe("drawn lives", () => testDrawnSelections(server, 8));
 
 describe.concurrent("the view", () => {
   test("has today's names, also after a rebuild, and is read only by relays", async () => {
