@@ -2,7 +2,7 @@
  * Takes a served log through the tasks of its owner, in an order that a seed decides. After each
  * task, it must have every event, its first time stamp, a current backup and a closed gate.
  */
-import { readFile, rename, rm } from "node:fs/promises";
+import { readdir, readFile, rename, rm } from "node:fs/promises";
 import { connect, open } from "@sealane/embedded";
 import { SeededRandom } from "@sealane/sim";
 import { verify } from "@sealane/verify";
@@ -107,6 +107,20 @@ test.each(seeds(3))("the life of a log, with the seed %i", { timeout: 1_800_000 
       await vote("rotate-service-key");
       for (const node of nodes) await expect.poll(() => fingerprintOf(node), PATIENTLY).not.toBe(fingerprint);
       fingerprint = await fingerprintOf(nodes[0]);
+    },
+    /** Each node then reads the first events from its archive. */
+    async archive() {
+      for (const { dataDir } of nodes) {
+        const place = at(`archive${++paths}`);
+        const archived = async (): Promise<string[]> => {
+          values.push(`before ${place}`);
+          await using(key, (ledger) => ledger.append(values.at(-1), { as: "ada" }));
+          await ok("ledger", "archive", dataDir, place);
+          return readdir(place);
+        };
+        // A node moves only what its oldest snapshot covers, and a young one has none.
+        await expect.poll(() => archived().catch(() => []), PATIENTLY).not.toEqual([]);
+      }
     },
     async recovery() {
       const { dataDir } = await primary();
