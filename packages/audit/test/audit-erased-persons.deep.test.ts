@@ -145,7 +145,7 @@ describe.concurrent("a stranger after a migration", () => {
     erase("1", CUSTOMER, "incomplete"),
     erase("1", { ...CUSTOMER, keep: ["disputed"] }),
     async ({ audit }) => {
-      expect(await server.checked(audit)).toMatchObject({ erased: 1, expired: 1, problems: 0 });
+      expect(await server.checked(audit)).toMatchObject({ erased: 2, problems: 0 });
       expect((await server.exported(audit)).isWhole).toBe(true);
     },
   );

@@ -166,8 +166,9 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   await expect(audit.erase("17", north)).rejects.toMatchObject({ code: "held" });
   await old.release("case-12");
   expect(await audit.erase("17", north)).toBe(3);
-  const report = { erased: 2, expired: 1, problems: 0 };
-  expect(await Promise.all([audit.check(), old.check()])).toMatchObject([report, report]);
+  // Release 0.4.0 counts an erased event without a recorded person as expired.
+  const report = { erased: 3, problems: 0 };
+  expect([await audit.check(), await old.check()]).toMatchObject([report, { erased: 2, expired: 1, problems: 0 }]);
 
   // The next expiry packs what that release has expired.
   await database.exec("delete from south.customers");
@@ -177,13 +178,14 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   expect(await old.expire({ before })).toMatchObject({ expired: 3 });
   expect(await audit.expire({ before })).toMatchObject({ expired: 0 });
   expect((await database.query("select from sealane_audit.events where depth = 3")).rows).toEqual([]);
-  expect(await audit.check()).toMatchObject({ ...report, expired: 4 });
+  expect(await audit.check()).toMatchObject({ ...report, expired: 3 });
 
   // That release continues beside the packs.
   await old.record({ what: "login", person: "18", kind: "visitor" });
   expect(await old.erase("18")).toBe(1);
   expect(await old.expire({ before })).toMatchObject({ expired: 0 });
-  for (const each of [old, audit]) expect(await each.check()).toMatchObject({ erased: 3, expired: 4, problems: 0 });
+  expect(await old.check()).toMatchObject({ erased: 3, expired: 4, problems: 0 });
+  expect(await audit.check()).toMatchObject({ erased: 4, expired: 3, problems: 0 });
 });
 
 test.each(["0.3.0", "0.4.0"])("erase and holds find an address among the events of %s", async (release) => {
