@@ -34,7 +34,10 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
       false,
     ),
     group("Prove", docs("auditor", "witnesses"), false),
-    group("Reference", [...docs("api", "folder", "files", "limits", "audit-log-persons", "glossary"), "apps/site/reference/README.md"]),
+    group("Reference", [
+      ...docs("api", "folder", "files", "limits", "audit-log-persons", "glossary"),
+      "apps/site/reference/README.md",
+    ]),
     group("Examples", readmesIn("examples")),
     group("Packages", [...readmesIn("packages"), "apps/cli/README.md"]),
     group("How it works", docs("architecture", "design", "testing")),
