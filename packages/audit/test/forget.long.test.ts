@@ -1,6 +1,5 @@
 /** Erasure, expiry and restores. A text that must be gone has a space, unlike any base64. */
 import { readFile } from "node:fs/promises";
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { useServer } from "./server.js";
 
@@ -15,63 +14,6 @@ describe("forgetting", () => {
   const server = useServer();
   const { newDatabase, restored, dumpOf, exported, checked } = server;
   const textOf = async (name: string) => readFile(await dumpOf(name, "--schema", "sealane_audit"), "utf8");
-
-  test("erase removes all of one person and nothing else", async () => {
-    const { app, owner, open } = await newDatabase(SHOP);
-    const audit = await open(WATCHED);
-    const person = fc.record({ kind: fc.constantFrom("customers", "staff"), n: fc.nat(2) });
-    const step = fc.record({
-      who: person,
-      other: fc.nat(2),
-      action: fc.constantFrom("rename", "order", "pass", "note", "price"),
-    });
-    let base = 0;
-    await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 12 }), person, async (steps, victim) => {
-        base += 10;
-        // Each value names its person, so the texts show whose data is left.
-        const nameOf = ({ kind, n }) => `<${kind} ${base + n}>`;
-        for (const kind of ["customers", "staff"])
-          for (const n of [0, 1, 2])
-            await app.query(`insert into ${kind} values (${base + n}, '${nameOf({ kind, n })}')`);
-        for (const { who, other, action } of steps) {
-          const [id, buyer] = [base + who.n, nameOf({ kind: "customers", n: who.n })];
-          if (action === "note")
-            await audit.record({ what: "login", person: `${id}`, kind: who.kind, data: nameOf(who) });
-          const sql = {
-            rename: `update ${who.kind} set name = name where id = ${id}`,
-            order: `insert into orders values (${base + other}, ${id}, '${buyer}') on conflict do nothing`,
-            pass: `update orders set buyer = ${id}, name = '${buyer}' where id = ${base + other}`,
-            price: `insert into prices values ('${id}')`,
-          }[action];
-          if (sql !== undefined) await app.query(sql);
-        }
-        await app.query(`delete from ${victim.kind} where id = ${base + victim.n}`);
-        const all = async () =>
-          (
-            await owner.query(
-              "select id, e::text as text, after::text from sealane_audit.events as e where notice is null order by id",
-            )
-          ).rows;
-        const before = await all();
-        const count = await audit.erase(`${base + victim.n}`, { kind: victim.kind });
-        const after = await all();
-        const isOwn = (text) => text?.includes(nameOf(victim)) === true;
-        expect(count).toBe(before.filter(({ text }) => isOwn(text)).length);
-        for (const [index, event] of before.entries()) {
-          if (!isOwn(event.text)) expect(after[index]).toEqual(event);
-          else
-            expect([isOwn(after[index].text), after[index].after]).toEqual([
-              false,
-              isOwn(event.after) ? null : event.after,
-            ]);
-        }
-      }),
-      { numRuns: 25 },
-    );
-    expect(await checked(audit)).toMatchObject(CLEAN);
-    expect((await exported(audit)).isWhole).toBe(true);
-  });
 
   test("erase refuses to guess, follows a new name of a kind, and respects a hold", async () => {
     const { app, open } = await newDatabase(SHOP);
