@@ -206,6 +206,21 @@ test("a restore of the ledger loses a notice, and the same call fixes that", asy
   await db.erase(restored, [digests[0]]);
   const fixed = await judged(at, await db.report(restored, { to }), both);
   expect(fixed).toMatchObject({ result: "proven", states: ["erased", "erased"] });
+
+  // The restored ledger confirms its own notices, and refutes the one that it has lost.
+  const key = ["--encryption-key", at("ledger/recovery-key.pem")];
+  await ok("ledger", "recover-secrets", at("restored"), ...key, "--out", at("secrets.json"));
+  const trust = [
+    "--service-cert",
+    at("restored/service.pem"),
+    "--with",
+    at("restored"),
+    "--secrets",
+    at("secrets.json"),
+  ];
+  await ok("verify", at("report.html"), ...trust);
+  await writeFile(at("before.html"), before);
+  expect(await command(["verify", at("before.html"), ...trust])).toMatchObject({ code: 1, out: [] });
 });
 
 test("a mistake of the maker is an error before the first byte", async () => {
