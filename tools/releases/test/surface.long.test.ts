@@ -2,13 +2,13 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { describe, expect, test } from "vitest";
-import { exportsOf, exportsOfFile } from "../src/compiler.js";
+import { exportsOf, exportsOfFile, resolved } from "../src/compiler.js";
 import { findBreaks, openSurface } from "../src/find-breaks.js";
 import { RANKS } from "../src/ranks.js";
 import { KINDS, REPOSITORY, readExceptions, TODAY } from "../src/release.js";
 
-/** A user can learn this many. */
-const CORE_NAMES_MAX = 330;
+/** A user can learn this many. Nobody needs to learn a deprecated one. */
+const CORE_NAMES_MAX = 322;
 
 const surface = openSurface(REPOSITORY);
 const breaksByVersion = await findBreaks(TODAY, surface);
@@ -19,7 +19,16 @@ test("the first five releases are recorded", () => {
 });
 
 test("the core stays small", () => {
-  expect(new Set(RANKS.core.flatMap(namesOf)).size).toBeLessThanOrEqual(CORE_NAMES_MAX);
+  const checker = surface.program.getTypeChecker();
+  // The program skips comments, so this reads the text before each declaration.
+  const isDeprecated = (symbol) =>
+    resolved(checker, symbol).declarations.every((node) =>
+      node.getSourceFile().text.slice(node.pos, node.getStart()).includes("@deprecated"),
+    );
+  const current = RANKS.core.flatMap((entry) =>
+    [...exportsIn(entry)].flatMap(([name, symbol]) => (isDeprecated(symbol) ? [] : name)),
+  );
+  expect(new Set(current).size).toBeLessThanOrEqual(CORE_NAMES_MAX);
 });
 
 test("no entry point of the rank internal has gained a name since the last release", () => {
@@ -31,7 +40,7 @@ test("no entry point of the rank internal has gained a name since the last relea
     .flatMap((entry) => {
       const module = released.get(entry);
       const old = module && exportsOf(program.getTypeChecker(), module);
-      return namesOf(entry).flatMap((name) => (old?.has(name) ? [] : `${entry} ${name}`));
+      return [...exportsIn(entry).keys()].flatMap((name) => (old?.has(name) ? [] : `${entry} ${name}`));
     });
   expect(gained, "Export these from an /internal path. See docs/architecture.md").toEqual([]);
 });
@@ -70,9 +79,9 @@ describe.each([...breaksByVersion])("%s", (version, breaks) => {
 });
 
 /** What an entry point exports today. A plain file, such as a page, exports nothing. */
-function namesOf(entry: string): string[] {
+function exportsIn(entry: string) {
   const source = surface.sources.get(entry);
-  return source === undefined ? [] : [...exportsOfFile(surface.program, source).keys()];
+  return source === undefined ? new Map() : exportsOfFile(surface.program, source);
 }
 
 /** The export, flag or command of a place: `Store` for `@sealane/kv Store.install()`. */
