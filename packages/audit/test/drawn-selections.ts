@@ -44,7 +44,7 @@ const lives = fc.record({
 
 export function testDrawnSelections(server, count: number): void {
   const seen = new Set<string>();
-  const title = "drawn queries from life %i on erase what they select, and no more";
+  const title = "drawn queries from life %i on erase exactly what they select";
   testLives(title, lives, count, (drawn) => new Life(server, drawn, seen));
   test("those lives have met each result", () => {
     expect([...seen].sort()).toEqual(["erased", "held", "in-table", "overwritten", "stale"]);
