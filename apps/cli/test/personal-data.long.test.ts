@@ -59,7 +59,7 @@ test("the queries of the manual erase and hold what it says", { timeout: 180_000
   await audit(0, "export --out before.html");
   const then = new Date().toISOString();
 
-  expect(await audit(1, dryRun)).toMatch(/^would erase only 0 of 3[\s\S]*order_lines {2}id = 1 {2}STILL IN THE TABLE/);
+  expect(await audit(1, dryRun)).toMatch(/^would erase 0 of 3[\s\S]*order_lines {2}id = 1 {2}STILL IN THE TABLE/);
   await psql("delete from customers where id = 17; delete from letters");
   expect(await audit(1, erase.replace("17", "71"))).toContain("selects no event");
   for (const wrong of ["erase", "erase 17 --select customer.sql", "erase 17 --value 17", `${erase} --kind customers`])
@@ -78,6 +78,7 @@ test("the queries of the manual erase and hold what it says", { timeout: 180_000
   });
   await psql("alter table letters rename reader to addressee");
   expect(await audit(1, expire)).toContain('the hold "case-12" is stale');
+  expect(await audit(1, "status")).toContain('the hold "case-12" is stale');
   expect(await audit(1, hold)).toContain("does not select 2 of the events");
   await psql("alter table letters rename addressee to reader; alter table letters add seen boolean");
   await audit(1, expire);

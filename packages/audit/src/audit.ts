@@ -215,6 +215,7 @@ export class Audit {
   }
 
   async #erasePerson(person: string, options: EraseOptions): Promise<number> {
+    if ("values" in options) throw misuse(new TypeError("give a query as erase({ select, values })"));
     if (typeof person !== "string") throw misuse(new TypeError("name the person as text, as the column shows it"));
     for (const name of ["withoutKind", "withoutPerson"] as const)
       if (![undefined, "erase", "keep"].includes(options[name]))
@@ -243,7 +244,9 @@ export class Audit {
    * Deletes the content of the events that the ledger got before a time, unless they are on hold.
    * @throws {AuditError} `stale-hold`, `undone`.
    */
-  async expire(options: ExpireOptions): Promise<Expiry> {
+  async expire(options: ExpireOptions, ...more: never[]): Promise<Expiry> {
+    // `erase` has its `dryRun` in a second argument.
+    if (typeof more[0] === "object") throw misuse(new TypeError("give all options in one object. Nothing has expired"));
     const { before } = options;
     if (!isDate(before) || Number.isNaN(before.getTime())) throw misuse(new TypeError('"before" must be a Date'));
     const dryRun = isDryRun(options);

@@ -6,7 +6,6 @@
 import { expect } from "vitest";
 import { isProven, lives, markOf, PEOPLES, schemaOf } from "./drawn-schemas.js";
 import { testLives } from "./lives.js";
-import { expectExactReleases } from "./released.js";
 import { ALL_EVENTS, expectExactIndex } from "./terms.js";
 
 export function testDrawnLives(server, count: number): void {
@@ -217,7 +216,6 @@ class Life {
   }
 
   async end() {
-    await expectExactReleases(this.database, this.audit);
     expect((await this.server.checked(this.audit)).findings).toEqual([]);
     expect((await this.server.exported(this.audit)).facts.events.missing).toBe(0);
   }

@@ -26,20 +26,28 @@ async function notes(rows = GONE) {
 describe("drawn lives", () => testDrawnSelections(server, 8));
 
 describe.concurrent("the view", () => {
-  test("has today's names, also after a rebuild, and is read only by relays", async () => {
+  test("follows renames, replaced columns and rebuilds, and is read only by relays", async () => {
     const { app, audit, session } = await notes("insert into notes values (1, 'ada', 'old'); delete from notes");
-    await app.query(`alter table notes drop author; alter table notes rename body to author;
-      create table shadow (id int primary key, author text); alter table notes rename to former;
-      alter table shadow rename to notes; drop table former; alter table notes rename to memos`);
-    await audit.baseline();
-    await audit.flush();
-    const all = `select "table", what, version, data, who from sealane_audit.versions order by number`;
-    const data = { id: 1, "author (dropped)": "ada", author: "old" };
-    expect((await (await session("clerk")).query(all)).rows).toEqual([
-      { table: "public.memos", what: "insert", version: "after", data, who: "app" },
-      { table: "public.memos", what: "delete", version: "before", data, who: "app" },
-    ]);
-    await expect(app.query(all)).rejects.toMatchObject({ code: "42501" });
+    const clerk = await session("clerk");
+    async function after(...migrations: string[]) {
+      for (const sql of migrations) await app.query(sql);
+      await audit.baseline();
+      await audit.flush();
+      return (await clerk.query(`select "table", data from sealane_audit.versions order by number limit 1`)).rows[0];
+    }
+    const replaced = "alter table notes drop author; alter table notes rename body to author";
+    expect((await after(replaced)).data).toEqual({ id: 1, "author (dropped)": "ada", author: "old" });
+    // Another table takes the first name, while this one lives.
+    expect((await after("alter table notes rename to memos", NOTES)).table).toBe("public.memos");
+    const rebuilt = `create table shadow (author text, id bigint); alter table memos rename to former;
+      alter table shadow rename to memos; drop table former; alter table memos rename to letters`;
+    const retyped =
+      "alter table letters add id2 text; alter table letters drop id; alter table letters rename id2 to id";
+    expect(await after(rebuilt, retyped, "alter table letters rename id to key")).toEqual({
+      table: "public.letters",
+      data: { key: 1, "author (dropped)": "ada", author: "old" },
+    });
+    await expect(app.query(FROM)).rejects.toMatchObject({ code: "42501" });
   });
 
   test("gets no readers from default privileges", async () => {
@@ -69,6 +77,7 @@ describe.concurrent("an erasure", () => {
     ["gives a null", `${FROM} union select null`, [], "null"],
     ["gives too high a number", `${FROM} union select 999`, [], "999"],
     ["leaves a schema out", `${FROM}, notes`, [], "with its schema"],
+    ["misspells a table", `${FROM} where true or "table" in ('public.notes', 'notes')`, [], "no table 'notes'"],
     ["writes", `with gone as (delete from sealane_audit.events) ${FROM}`, [], ""],
     ["calls what writes", `${FROM} where nextval('sealane_audit.echo') is not null`, [], "read-only"],
     ["has two statements", `${FROM} where false; ${FROM}`, [], ""],
@@ -86,6 +95,7 @@ describe.concurrent("an erasure", () => {
       await expect(audit.erase({ ...BY_AUTHOR, values })).rejects.toThrow(TypeError);
     await expect(audit.erase({ ...BY_AUTHOR, dryRun: true })).rejects.toThrow(TypeError);
     await expect(audit.erase(BY_AUTHOR, { kind: "authors" })).rejects.toThrow(TypeError);
+    await expect(audit.expire({ before: new Date() }, { dryRun: true })).rejects.toThrow(TypeError);
     await expect(audit.hold("case", { ...BY_AUTHOR, table: "notes" })).rejects.toThrow(TypeError);
     expect(await has("secret")).toBe(2);
     expect(await audit.erase({ ...BY_AUTHOR, select: `-- Hers.\r\n${BY_AUTHOR.select}; -- That is all.` })).toBe(2);
@@ -156,8 +166,10 @@ describe.concurrent("a hold", () => {
     ["fails", "drop table cases"],
     ["selects less", "delete from cases"],
     ["asks for a column that has changed", "alter table notes rename author to writer"],
+    ["may ask for a label that has changed", "alter type mood rename value 'sad' to 'blue'"],
   ])("stops each destruction if its query %s, and can be released", async ([, change]) => {
-    const db = await notes("create table cases as select 'ada' as name");
+    const db = await notes(`create table cases as select 'ada' as name;
+      create type mood as enum ('sad'); alter table notes add mood mood`);
     const audit = await db.open({ tables: { notes: { person: "author", kind: "authors" } } });
     await db.app.query(GONE);
     await audit.hold("case", { select: `${FROM} where data->>'author' in (select name from public.cases)` });

@@ -45,7 +45,7 @@ function problemOf({ erased, held, inTable }: SelectionReport, dryRun: boolean):
     `${counted(held + inTable, "selected event")} ${dryRun ? "would stay" : "must stay"} in the log`,
     held > 0 && "Erase again once their holds are released",
     inTable > 0 &&
-      "Delete or overwrite the rows that the tables still have, and erase again. If a row is anonymous already, let the query leave that version out",
+      "Delete or overwrite the rows that the tables still have, and erase again. If a row is anonymous already, let the query leave that version out. If it is gone already, see `sealane audit check`",
     erased > 0 &&
       `If the query finds these rows through others, it ${dryRun ? "would not find them again after this erasure" : "may not find them again. Then select them by `row`, as shown"}`,
   ]
@@ -56,13 +56,13 @@ function problemOf({ erased, held, inTable }: SelectionReport, dryRun: boolean):
 function reportLines(report: SelectionReport, dryRun: boolean): string[] {
   const { erased, held, inTable, tables, events } = report;
   const selected = counted(erased + held + inTable, "selected event");
-  const headline = `${dryRun ? "would erase" : "erased"} ${held + inTable > 0 ? `only ${erased} of ${selected}` : selected}`;
+  const headline = `${dryRun ? "would erase" : "erased"} ${held + inTable > 0 ? `${figure(erased)} of ${selected}` : selected}`;
   const tableLines = tables.map((own) => {
     const parts = [
-      `${own.erased} erased${own.overwritten > 0 ? ` (${own.overwritten} apart from the new row)` : ""}`,
-      own.inTable > 0 && `${own.inTable} STILL IN THE TABLE`,
-      own.held > 0 && `${own.held} ON HOLD`,
-      `${own.notSelected} not selected`,
+      `${figure(own.erased)} erased${own.overwritten > 0 ? ` (${figure(own.overwritten)} apart from the new row)` : ""}`,
+      own.inTable > 0 && `${figure(own.inTable)} STILL IN THE TABLE`,
+      own.held > 0 && `${figure(own.held)} ON HOLD`,
+      `${figure(own.notSelected)} not selected`,
     ];
     return `  ${own.table ?? "recorded by programs"}: ${parts.filter(Boolean).join(", ")}`;
   });
@@ -82,4 +82,8 @@ function reportLines(report: SelectionReport, dryRun: boolean): string[] {
     ...(events.length > 0 ? [dryRun ? "the selected events:" : "the events that stay:", ...eventLines] : []),
     "Sealane does not know whether other events are about the same person.",
   ].map(visibleText);
+}
+
+function figure(count: number): string {
+  return count.toLocaleString("en-US");
 }

@@ -30,6 +30,10 @@ export async function printStatus(io: Io, flags: AuditFlags): Promise<void> {
   const status = await withAudit(io, flags, (audit) => audit.status());
   await io.printLine(flags.json === true ? JSON.stringify(status) : statusLines(status).join("\n"));
   requireWell(status);
+  const [stale] = status.staleHolds ?? [];
+  if (stale === undefined) return;
+  const how = "Nothing is erased or expires until you check its query, and give it again with `sealane audit hold`";
+  throw new CliError(`the hold ${JSON.stringify(stale)} is stale, because a migration has altered its tables. ${how}`);
 }
 
 export function statusLines({ log, recorded, waiting, oldest, isGuarded, tables, holds }: Status): string[] {

@@ -38,7 +38,7 @@ interface HeldKey {
 }
 
 /** What the hold of a person reaches. */
-export interface Reach {
+interface Reach {
   /** Each key that the person may have had. The hold itself names the first. */
   readonly keys: [HeldKey, ...HeldKey[]];
   /** For each table, the events in which the log cannot tell this person from others. */
@@ -76,7 +76,6 @@ export async function readReaches(
   return reaches;
 }
 
-/** `released.ts` must search for each event that this covers. */
 export function coverOf(kinds: Kinds, reaches: ReadonlyMap<StoredHold, Reach>): Covers {
   return (hold, event) => {
     const reach = reaches.get(hold);
@@ -90,7 +89,7 @@ export function coverOf(kinds: Kinds, reaches: ReadonlyMap<StoredHold, Reach>): 
   };
 }
 
-export function isUnjudged({ tables }: Reach, { id, tableId }: Found & Facts): boolean {
+function isUnjudged({ tables }: Reach, { id, tableId }: Found & Facts): boolean {
   return tables.get(tableId)?.some(({ first, end }) => first <= id && id < end) === true;
 }
 
@@ -99,7 +98,7 @@ function isCutOff(kinds: Kinds, { cut }: Reach, event: Facts): boolean {
 }
 
 /** A mere foreign key links no keys, and has a claim only on a key of its own kind. */
-export function soughtFor(kinds: Kinds, keys: readonly HeldKey[]): IsSought {
+function soughtFor(kinds: Kinds, keys: readonly HeldKey[]): IsSought {
   return (column) => namesRow(column) || keys.some(({ kind }) => mayBe(kinds, column.kind, kind));
 }
 
@@ -183,7 +182,7 @@ function coverKinds(kinds: Kinds, reach: Reach, keys: readonly Pick<Key, "kind">
   for (const { id, columns } of kinds.tables.values()) if (columns.some(isOfKind)) reach.tables.set(id, ALL_IDS);
 }
 
-export function coversTable(kinds: Kinds, name: string | null, tableId: number | null): boolean {
+function coversTable(kinds: Kinds, name: string | null, tableId: number | null): boolean {
   if (name === null) return true;
   // The tables that inherit from a held one, or have taken its name, are held with it.
   const own = kinds.tables.get(tableId ?? 0);

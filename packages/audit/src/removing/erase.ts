@@ -20,6 +20,7 @@ import { coveredSql, readCover } from "./holds.js";
 import type { DryRun } from "./removal.js";
 import { readHolds, type StoredHold } from "./removal.js";
 import {
+  byName,
   countsAmong,
   type Numbers,
   numbersOf,
@@ -28,7 +29,6 @@ import {
   type Selection,
   selectedBy,
   spansIn,
-  type TableOf,
 } from "./selection.js";
 import { expiryFactsFor, explainNewHold, strippingOf } from "./strip.js";
 
@@ -71,7 +71,7 @@ export interface SelectionCounts {
 }
 
 export interface SelectionReport extends SelectionCounts {
-  /** Each watched table, and each other one that has events with content. */
+  /** Each table that the log has ever watched, and null for the events of programs. */
   readonly tables: readonly (SelectionCounts & { readonly table: string | null })[];
   /** The selected events that stay. A dry run lists the others too. */
   readonly events: readonly SelectedEvent[];
@@ -95,12 +95,10 @@ export async function eraseSelected(log: OpenLog, selection: Selection, options:
   const inTable = new Set(
     current.length === 0 ? [] : listOf(await selectedBy(log, selection, numbersOf(spansOf(current)))),
   );
-  const { watched, tableOf } = await readTableNames(log);
-  const totals = new Map<string | null, number>(watched.map((table) => [table, 0]));
-  for (const count of await countsAmong(log))
-    totals.set(tableOf(count), (totals.get(tableOf(count)) ?? 0) + count.events);
+  const names = await readTableNames(log);
+  const totals = byName(names, await countsAmong(log));
 
-  const { events, groups } = await plan(log, chosen, inTable, tableOf);
+  const { events, groups } = await plan(log, chosen, inTable, names);
   if (!dryRun && groups.length > 0)
     await log
       .slowQuery("select strip_all($1::json, $2, $3, $4::jsonb)", groups, ...signed(options), holds)
@@ -146,7 +144,12 @@ async function choose(log: OpenLog, numbers: Numbers, holds: readonly StoredHold
 }
 
 /** Reads each event once, for its line in the report and for the seed that replaces its content. */
-async function plan(log: OpenLog, chosen: readonly Chosen[], inTable: ReadonlySet<number>, tableOf: TableOf) {
+async function plan(
+  log: OpenLog,
+  chosen: readonly Chosen[],
+  inTable: ReadonlySet<number>,
+  names: ReadonlyMap<number | null, string>,
+) {
   const byNumber = new Map(chosen.map((each) => [each.number, each]));
   const keepsRow = ({ number }: Stored) => byNumber.get(number)?.isCurrent === true;
   const events: SelectedEvent[] = [];
@@ -155,12 +158,12 @@ async function plan(log: OpenLog, chosen: readonly Chosen[], inTable: ReadonlySe
     log.signal.throwIfAborted();
     const [marked, unmarked]: [Stored[], Stored[]] = [[], []];
     for (const event of stored) {
-      const { number, at, what, table: name, depth } = event;
+      const { number, at, what, depth } = event;
       const { tableId = null, hold, isCurrent } = byNumber.get(number) ?? {};
       const kept = inTable.has(number) ? "in-table" : "overwritten";
       const free = isCurrent ? kept : "erased";
       const result = hold === undefined ? ({ result: free } as const) : ({ result: "held", hold } as const);
-      events.push({ number, table: tableOf({ tableId, name }), ...rowOf(event), at, what, ...result });
+      events.push({ number, table: names.get(tableId) ?? null, ...rowOf(event), at, what, ...result });
       if (hold !== undefined || (isCurrent && depth !== null)) continue;
       (event.isErasable === "true" || event.oldDigest !== null ? marked : unmarked).push(event);
     }
@@ -192,7 +195,7 @@ function reportOf(
     }
   return {
     ...sum,
-    tables: [...tables.values()].sort((a, b) => ((a.table ?? "") < (b.table ?? "") ? -1 : 1)),
+    tables: [...tables.values()],
     events: events.filter(({ result }) => dryRun || result === "held" || result === "in-table"),
   };
 }

@@ -7,14 +7,13 @@ import { search } from "../events/search.js";
 import { numberedIn } from "../events/stored.js";
 import { claimClues, claimsOn, type Facts, factsSql, mayClaimSql, oldColumnsOf } from "../inference/claims.js";
 import type { Kinds } from "../inference/kinds.js";
-import { keptOnlyBy } from "../inference/released.js";
 import { readIndexedKinds } from "../inference/searchable.js";
 import { listed, type Note, type OpenLog, signed } from "../log.js";
 import { decisionsNow, undoneIn } from "../restoring/undone.js";
-import { runFor } from "./holds.js";
+import { keptOnlyBy, runFor } from "./holds.js";
 import type { DryRun, TableCount } from "./removal.js";
 import { readHolds } from "./removal.js";
-import { readTableNames, type Selection } from "./selection.js";
+import { byName, readTableNames, type Selection } from "./selection.js";
 
 /** A hold covers the events that a query selects, those of a table, or else all. */
 export interface Hold extends Note {
@@ -31,7 +30,7 @@ export interface Hold extends Note {
 }
 
 export interface ReleaseOptions extends Note, DryRun {
-  /** Gets the events that no other hold covers. The call then reads those of this hold. */
+  /** Gets the events that no other hold covers. The call then reads all that have content. */
   readonly onReport?: (tables: readonly TableCount[]) => void;
 }
 
@@ -74,9 +73,7 @@ export async function holdSelected(log: OpenLog, name: string, selection: Select
     const sql = "select hold_selected($1, $2, $3::int8multirange, $4::jsonb, $5, $6, $7::jsonb)";
     await query(sql, name, text, numbers, shapes, ...signed(options), known ?? null);
   }
-  const { watched, tableOf } = await readTableNames(log);
-  const tables = new Map<string | null, number>(watched.sort().map((table) => [table, 0]));
-  for (const count of counts) tables.set(tableOf(count), (tables.get(tableOf(count)) ?? 0) + count.events);
+  const tables = byName(await readTableNames(log), counts);
   options.onReport?.([...tables].map(([table, events]) => ({ table, events })));
 }
 

@@ -2,14 +2,15 @@
 
 import { errorCode, errorMessage } from "@sealane/wire";
 import { AuditError } from "../errors.js";
-import { TABLE_ID } from "../events/content.js";
+import { HAS_CONTENT, TABLE_ID } from "../events/content.js";
 import { NumberSet } from "../events/number-set.js";
+import { search } from "../events/search.js";
 import { numberedIn } from "../events/stored.js";
-import { factsSql } from "../inference/claims.js";
+import { type Facts, factsSql, oldColumnsOf } from "../inference/claims.js";
 import type { Kinds } from "../inference/kinds.js";
 import { type Covers, coverOf, readReaches } from "../inference/person-holds.js";
 import { listed, type OpenLog } from "../log.js";
-import type { StoredHold } from "./removal.js";
+import { readHolds, type StoredHold, type TableCount, Tally } from "./removal.js";
 import { type Count, countsAmong, type Numbers, type Selection, selectedBy, spansIn } from "./selection.js";
 import { alteredSince, readShapes, type Shapes, shapesFor } from "./staleness.js";
 
@@ -31,35 +32,34 @@ export function coveredSql(kinds: Kinds, holds: readonly StoredHold[]): string {
 
 /**
  * Call it before each destruction, once the log has followed all migrations.
+ * @param run - Gives the events that the hold of a query covers.
  * @throws {AuditError} `stale-hold`.
  */
-export async function readCover(log: OpenLog, kinds: Kinds, holds: readonly StoredHold[]): Promise<Covers> {
+export async function readCover(
+  log: OpenLog,
+  kinds: Kinds,
+  holds: readonly StoredHold[],
+  run = runAgain,
+): Promise<Covers> {
   const selected = new Map<StoredHold, NumberSet>();
   for (const hold of holds)
     if (typeof hold.selection === "string")
-      selected.set(hold, await setOf(log, await runAgain(log, hold.name, hold.selection)));
-  return coverWith(coverOf(kinds, await readReaches(log, kinds, holds)), selected);
-}
-
-/** For a count before a release, which must also work for a stale hold. */
-export async function readSelected(log: OpenLog, holds: readonly StoredHold[]): Promise<Map<StoredHold, NumberSet>> {
-  const selected = new Map<StoredHold, NumberSet>();
-  for (const hold of holds) {
-    if (typeof hold.selection !== "string") continue;
-    await runAgain(log, hold.name, hold.selection).catch((error: unknown) => {
-      if (errorCode(error) !== "stale-hold") throw error;
-    });
-    const [row] = await log.query<{ numbers: Numbers }>(
-      "select selected::text as numbers from holds where name = $1",
-      hold.name,
-    );
-    selected.set(hold, await setOf(log, row?.numbers ?? "{}"));
-  }
-  return selected;
-}
-
-export function coverWith(others: Covers, selected: ReadonlyMap<StoredHold, NumberSet>): Covers {
+      selected.set(hold, await setOf(log, await run(log, hold.name, hold.selection)));
+  const others = coverOf(kinds, await readReaches(log, kinds, holds));
   return (hold, event) => selected.get(hold)?.has(event.number) ?? others(hold, event);
+}
+
+/** Counts the events that only this hold keeps. It reads all that have content. */
+export async function keptOnlyBy(log: OpenLog, kinds: Kinds, name: string): Promise<TableCount[]> {
+  const { query } = log;
+  const holds = await readHolds(query);
+  const covers = await readCover(log, kinds, holds, runOrRecall);
+  const sql = { columns: coveredSql(kinds, holds), where: `e.notice is null and ${HAS_CONTENT}` };
+  const tally = new Tally(kinds);
+  for await (const found of search<Facts>(query, await numberedIn(query), sql, null, oldColumnsOf(kinds)))
+    for (const event of found)
+      if (holds.every((hold) => covers(hold, event) === (hold.name === name))) tally.add(event.tableId);
+  return tally.counts;
 }
 
 /** @throws {AuditError} `bad-query`. */
@@ -101,6 +101,18 @@ async function runAgain(log: OpenLog, name: string, selection: string): Promise<
   if (dropped > 0) throw staleError(name, `its query no longer selects ${dropped} of the events that it has kept`);
   await log.query("select remember_selected($1, $2, $3::int8multirange, $4::jsonb)", name, selection, numbers, shapes);
   return numbers;
+}
+
+/** A stale hold can be released too. */
+function runOrRecall(log: OpenLog, name: string, selection: string): Promise<Numbers> {
+  return runAgain(log, name, selection).catch(async (error: unknown) => {
+    if (errorCode(error) !== "stale-hold") throw error;
+    const [row] = await log.query<{ numbers: Numbers }>(
+      "select selected::text as numbers from holds where name = $1",
+      name,
+    );
+    return row?.numbers ?? "{}";
+  });
 }
 
 async function setOf({ query }: OpenLog, numbers: Numbers): Promise<NumberSet> {

@@ -21,7 +21,15 @@ export type Numbers = string;
 export const SELECTED = `numbered_among($1::int8multirange) as n, lateral (select * from events where id = n.id limit 1) as e
   where e.notice is null and ${HAS_CONTENT}`;
 
-const UNDEFINED_TABLE = "42P01";
+const HINTS: Readonly<Record<string, string>> = {
+  "42P01": ". Name each table with its schema",
+  "42P02": ". Give a value for it",
+  "42P11": ". Give one statement",
+  "42883": ". Each value is a text, and a function or an operator may need its schema",
+};
+/** The texts with which a query compares the column "table", unless it joins them to others. */
+const TABLE_IS = /(?:"table"|\.table)\s*(?:=|in\s*\()\s*((?:'(?:[^']|'')*'(?![\s']*\|)\s*,?\s*)+)/gi;
+const TABLES_NAMED_MAX = 20;
 const RUN = `select coalesce(range_agg(span), '{}')::text as numbers from (
     select int8range(min(number), max(number) + 1) from (
       select number, number - dense_rank() over (order by number) as run
@@ -47,11 +55,12 @@ export function requireSelection({ select, values = [] }: Selection): Selection 
  */
 export async function selectedBy(log: OpenLog, selection: Selection, trimmed: Numbers = ""): Promise<Numbers> {
   const { select, values = [] } = selection;
+  await requireTables(log, select);
   const [{ numbers = "{}" } = {}] = await log
     .slowQuery<{ numbers: Numbers }>(RUN, select, values, trimmed)
     .catch((cause: unknown) => {
       if (fieldsOf(cause).severity !== "ERROR") throw cause;
-      const hint = errorCode(cause) === UNDEFINED_TABLE ? ". Name each table with its schema" : "";
+      const hint = HINTS[errorCode(cause) ?? ""] ?? "";
       throw new AuditError("bad-query", `the query has failed: ${safeText(errorMessage(cause))}${hint}`, { cause });
     });
   const last = await numberedIn(log.query);
@@ -70,31 +79,45 @@ export function numbersOf(spans: readonly (readonly [number, number])[]): Number
   return `{${spans.map(([first, last]) => `[${first},${last + 1})`)}}`;
 }
 
-/** How many events with content there are under one name of one table. */
+/** How many events with content one table has. */
 export interface Count {
   readonly tableId: number | null;
-  readonly name: string | null;
   readonly events: number;
 }
 
 /** @param numbers - Default: all events. */
 export function countsAmong({ slowQuery }: OpenLog, numbers?: Numbers): Promise<readonly Count[]> {
   const source = numbers === undefined ? `events as e where e.notice is null and ${HAS_CONTENT}` : SELECTED;
-  const sql = `select ${TABLE_ID} as "tableId", e.table_name as name, count(*) as events from ${source} group by 1, 2`;
-  return slowQuery(sql, numbers ?? null);
+  return slowQuery(`select ${TABLE_ID} as "tableId", count(*) as events from ${source} group by 1`, numbers ?? null);
 }
 
-/** Says which table the view shows for an event. It is null for one of a program. */
-export type TableOf = (event: Omit<Count, "events">) => string | null;
+/** For the id of each table, its name in the view. */
+export async function readTableNames({ slowQuery }: OpenLog): Promise<ReadonlyMap<number | null, string>> {
+  const rows = await slowQuery<{ id: number; name: string }>("select id, name from lineages() order by 2");
+  return new Map(rows.map(({ id, name }) => [id, name]));
+}
 
-export async function readTableNames({ query }: OpenLog): Promise<{ watched: string[]; tableOf: TableOf }> {
-  const rows = await query<{ id: number; name: string | null; table: string; isWatched: boolean }>(
-    `select own.id, name, settings->>'table' as table, ended is null as "isWatched"
-     from (select * from successors() union all select id, null, id from tables) as own join tables as t on t.id = successor`,
-  );
-  const tables = new Map(rows.map(({ id, name, table }) => [`${id} ${name}`, table]));
-  return {
-    watched: rows.flatMap(({ table, isWatched }) => (isWatched ? table : [])),
-    tableOf: ({ tableId, name }) => tables.get(`${tableId} ${name}`) ?? tables.get(`${tableId} null`) ?? null,
-  };
+/** It has each table, also without events. Null stands for the events of programs. */
+export function byName(
+  names: ReadonlyMap<number | null, string>,
+  counts: readonly Count[],
+): Map<string | null, number> {
+  const sums = new Map<string | null, number>([...names.values()].map((name) => [name, 0]));
+  for (const { tableId, events } of counts) {
+    const name = names.get(tableId) ?? null;
+    sums.set(name, (sums.get(name) ?? 0) + events);
+  }
+  return sums;
+}
+
+/** With a wrong name, one part of a query would select nothing, and the rest would succeed. */
+async function requireTables(log: OpenLog, select: string): Promise<void> {
+  const known = new Set((await readTableNames(log)).values());
+  for (const [, list = ""] of select.replace(/^\s*--.*/gm, "").matchAll(TABLE_IS))
+    for (const [, text = ""] of list.matchAll(/'((?:[^']|'')*)'/g)) {
+      if (known.has(text.replaceAll("''", "'"))) continue;
+      const all = [...known].slice(0, TABLES_NAMED_MAX).map((name) => `'${name}'`);
+      const more = known.size > TABLES_NAMED_MAX ? ", and more" : "";
+      throw new AuditError("bad-query", safeText(`the view has no table '${text}'. It has ${all.join(", ")}${more}`));
+    }
 }

@@ -14,6 +14,8 @@ export interface TableShape {
   readonly ended: string | null;
   /** The last comparison that has found rows which differ from their events. */
   readonly found: number | null;
+  /** The labels of its enums, and the members of its composite types. */
+  readonly labels: readonly string[];
   readonly columns: readonly { readonly name: string; readonly person: boolean }[];
 }
 
@@ -23,7 +25,8 @@ export type Shapes = Readonly<Record<string, { readonly isWhole: boolean; readon
 export function readShapes({ slowQuery }: OpenLog): Promise<readonly TableShape[]> {
   // A type of the application has another oid after a restore.
   return slowQuery(
-    `select id, settings->>'table' as table, array(select (parse_ident(unnest(names)))[2]) as names, ended, found, array(
+    `select id, settings->>'table' as table, array(select (parse_ident(unnest(names)))[2]) as names, ended, found,
+       array(select regexp_replace(jsonb_array_elements_text(seen->'shape'->3), '^[0-9]+ ', '') order by 1) as labels, array(
        select json_build_object('slot', slot, 'name', name, 'type', builtin(type), 'omit', omit, 'person', person)
        from columns_in(settings)) as columns
      from tables left join (
@@ -49,6 +52,17 @@ export function shapesFor(
   return Object.fromEntries(entries);
 }
 
+/** Names the holds that a migration has made stale. It runs none of their queries. */
+export async function outdatedHolds(log: OpenLog): Promise<string[]> {
+  const holds = await log.query<{ name: string; selection: string; shapes: Shapes }>(
+    "select name, own->>'selection' as selection, own->'shapes' as shapes from holds as h, to_jsonb(h) as own where own->>'selection' is not null",
+  );
+  const tables = holds.length === 0 ? [] : await readShapes(log);
+  return holds.flatMap(({ name, selection, shapes }) =>
+    alteredSince(JSON.parse(selection), tables, shapes).length > 0 ? name : [],
+  );
+}
+
 /** Names the tables that are no longer as the query knew them. */
 export function alteredSince(selection: Selection, tables: readonly TableShape[], shapes: Shapes): string[] {
   return tables.flatMap((table) => {
@@ -57,8 +71,8 @@ export function alteredSince(selection: Selection, tables: readonly TableShape[]
   });
 }
 
-function shapeOf(selection: Selection, { table, ended, found, columns }: TableShape, isWhole: boolean): string {
-  if (isWhole) return JSON.stringify({ table, ended, found, columns });
+function shapeOf(selection: Selection, { table, ended, found, labels, columns }: TableShape, isWhole: boolean): string {
+  if (isWhole) return JSON.stringify({ table, ended, found, labels, columns });
   const hasPerson = mentions(selection, "person");
   return JSON.stringify(columns.filter(({ name, person }) => mentions(selection, name) || (person && hasPerson)));
 }

@@ -107,7 +107,9 @@ export async function undoneIn(
       const isUndone = what === "hold" ? !held.has(hold) || isLost(number) : held.has(hold);
       const done =
         what === "hold" ? `${table === "" ? "made" : `made for ${table}`} ${by}, is lost` : `released ${by}, is back`;
-      const advice = `The hold ${JSON.stringify(hold)}, ${done}. Make it again, or release it`;
+      const earlier =
+        what === "hold" && held.has(hold) ? ". An earlier hold of that name is back, and may cover less" : "";
+      const advice = `The hold ${JSON.stringify(hold)}, ${done}${earlier}. Make it again, or release it`;
       ofHolds.set(hold, isUndone ? { number, what, advice } : undefined);
     }
     if (!isLost(number) || decisions.naming("acknowledge undone", number) !== undefined) continue;

@@ -6,12 +6,18 @@
  */
 import { HAS_CONTENT } from "../events/content.js";
 import { BATCH_EVENTS_MAX, SELECTION_VALUES_MAX } from "../limits.js";
+import { SCOPE } from "./indexing.js";
 import { OWN_PATH } from "./settings.js";
 
 /** It has the numbers of the events that the view must show as an erasure would leave them. */
 const TRIMMED = "sealane_audit.trimmed";
 /** The triggers of release 0.3.0 wrote this before the log was migrated, or afterwards. */
 const IS_OF_030 = `(e.digest is not null or (e.kind is null and e.data ^@ '{"table" : ') is true)`;
+
+/** The ids of the notices that describe a table, among others. */
+const DESCRIBING = `select id_of(with_terms(hashes_of('{watch,alter}', '{${SCOPE.action}}'), 1, numbered)) from state
+      union select rest.id from state, unnest(unindexed('{}', 1, numbered)) as span, numbered(lower(span), upper(span) - 1) as rest
+      union select waiting(1000000)`;
 
 /** See the invariant in forgetting.ts. */
 export const HOLD_COLUMNS = `
@@ -40,35 +46,63 @@ export const SELECTING = String.raw`
     end;
   end $$;
 
-  -- "names" has today's name for each slot whose column still exists.
-  create function sealane_audit.named_row(layout text, vals text[], names text[]) returns jsonb
+  create function sealane_audit.named_row(layout text, vals text[], names text[], dropped int[]) returns jsonb
   language plpgsql immutable strict cost 1000 as $$
   declare
     own jsonb := layout::jsonb; slots jsonb := own->0; members text := ''; slot int; name text; result jsonb;
   begin
     for n in 0 .. jsonb_array_length(slots) - 1 loop
       slot := slots->n;
-      name := coalesce(names[slot], own->1->>n || case when to_jsonb(array_position(names, own->1->>n)) <@ slots then ' (dropped)' else '' end);
+      name := coalesce(names[slot], own->1->>n);
+      if slot = any(dropped) and cardinality(array_positions(names, name)) > 1 then
+        name := name || repeat(' (dropped)', (select count(*)::int from unnest(array_positions(names, name)) as other
+          where to_jsonb(other) <@ slots and other <> all(dropped[:array_position(dropped, slot)])));
+      end if;
       members := members || ',' || to_json(name)::text || ':' || coalesce(vals[slot], 'null');
     end loop;
     result := sealane_audit.as_jsonb('{' || substr(members, 2) || '}');
     if jsonb_typeof(result) = 'object' then return result; end if;
-    return sealane_audit.named_row(layout, array(select sealane_audit.as_jsonb(unnest(vals))::text), names);
+    return sealane_audit.named_row(layout, array(select sealane_audit.as_jsonb(unnest(vals))::text), names, dropped);
   end $$;
 
-  -- A table that takes the name of another one inherits its secret and its slots. The events that
-  -- were written under that name are then its own.
-  create function sealane_audit.successors() returns table (id int, name text, successor int) language sql stable as $$
-    select distinct on (own.id, name) own.id, name, heir.id
-    from sealane_audit.tables as own join sealane_audit.tables as heir on heir.settings->>'secret' = own.settings->>'secret',
-      unnest(heir.names) as name
-    order by own.id, name, heir.id <> own.id, heir.id desc
-  $$;
+  -- Today's name of each table, and of each of its slots. A table or a column that is gone continues
+  -- as the one that has taken its name. "dropped" has the slots that are gone, in that order.
+  create function sealane_audit.lineages() returns table (id int, name text, names text[], dropped int[])
+  language plpgsql stable rows 10 ${OWN_PATH} as $$
+  declare
+    told events[]; first_one tables; own tables; heir tables; known jsonb; earlier jsonb; later jsonb;
+  begin
+    told := array(select e from (${DESCRIBING}) as n (id), lateral (select * from events where events.id = n.id limit 1) as e
+      where notice is not null and what in ('watch', 'alter') order by e.id);
+    for first_one in select * from tables loop
+      heir := first_one; known := '{}'; dropped := '{}';
+      while heir.id is not null loop
+        own := heir; earlier := '{}';
+        for later in select (select coalesce(jsonb_object_agg(c->>'slot', c->'name'), '{}') from jsonb_array_elements(layout::jsonb->'columns') as c)
+          from unnest(told) where table_id = own.id
+        loop
+          known := (select coalesce(jsonb_object_agg(k.key, coalesce((select later->was.key from jsonb_each(earlier) as was where was.value = k.value), k.value)), '{}')
+            from jsonb_each(known) as k);
+          if own.id = first_one.id then
+            known := known || later;
+            dropped := array(select slot from unnest(dropped || array(select jsonb_object_keys(earlier)::int)) as slot where not later ? slot::text);
+          end if;
+          earlier := later;
+        end loop;
+        select t.* into heir from unnest(told) as had join unnest(told) as took using (table_name) join tables as t on t.id = took.table_id
+        where own.ended is not null and had.table_id = own.id and took.what = 'watch' and took.id > had.id and t.id > own.id
+        order by had.id desc, took.id limit 1;
+      end loop;
+      id := first_one.id; name := own.settings->>'table';
+      names := array(select known->>slot::text from generate_series(1, (first_one.settings->>'top')::int) as slot);
+      return next;
+    end loop;
+  end $$;
 
   create function sealane_audit.versions_of_030(e events)
-  returns table (at timestamptz, what text, name text, version text, data jsonb, person text, who text)
+  returns table (at timestamptz, what text, table_id int, version text, data jsonb, person text, who text)
   language sql stable rows 1 ${OWN_PATH} as $$
-    select (own->>'at')::timestamptz, own->>'what', (select settings->>'table' from tables where id = table_of(e)),
+    select (own->>'at')::timestamptz, own->>'what', table_of(e),
       side, coalesce(own->side, own->'data'), coalesce(case side when 'after' then e.persons[2] end, e.persons[1]), own->>'who'
     from as_jsonb(coalesce(e.event, e.data)) as own
     left join unnest('{before,after}'::text[]) as side on jsonb_typeof(own->side) = 'object'
@@ -115,17 +149,11 @@ export const SELECTING = String.raw`
  */
 export const VIEW = `
   create or replace view sealane_audit.versions as
-  with known as materialized (
-    select id, settings->>'table' as name, array(
-      select (select c->>'name' from jsonb_array_elements(settings->'columns') as c where (c->>'slot')::int = slot)
-      from generate_series(1, (settings->>'top')::int) as slot) as names
-    from tables
-  )
   select n.number, coalesce(old.at, e.at) as at, coalesce(old.what, e.what) as what,
-    coalesce(t.name, old.name) as "table", coalesce(side.version, old.version) as version,
+    t.name as "table", coalesce(side.version, old.version) as version,
     encode(case side.version when 'before' then coalesce(e.from_tag, e.to_tag) else e.to_tag end, 'base64') as "row",
-    case when t.id is null then coalesce(old.data, case when not e.is_old then as_jsonb(e.data) end)
-      else named_row(e.layout, case side.version when 'before' then e.before else e.after end, t.names) end as data,
+    case when e.is_old then old.data when e.table_id is null then as_jsonb(e.data)
+      else named_row(e.layout, case side.version when 'before' then e.before else e.after end, t.names, t.dropped) end as data,
     coalesce(old.person, e.persons[case side.version when 'before' then 2 else 1 end]) as person, e.kind,
     case when not is_trimmed then coalesce(e.who, e.login, old.who) end as who
   from (select last - cardinality(ids) as base, ids[:] from batches offset 0) as b
@@ -133,12 +161,11 @@ export const VIEW = `
     cross join lateral (select base + place as number,
       (base + place <@ (select nullif(current_setting('${TRIMMED}', true), '')::int8multirange)) is true as is_trimmed) as n
     cross join lateral (
-      select at, what, table_id, table_name, from_tag, to_tag, layout, before, after, data, persons, kind, who, login,
+      select at, what, table_id, from_tag, to_tag, layout, before, after, data, persons, kind, who, login,
         ${IS_OF_030} as is_old, case when ${IS_OF_030} then e end as whole
       from events as e where id = ids[place] and notice is null and ${HAS_CONTENT} limit 1) as e
-    left join successors() as s on s.id = e.table_id and s.name = e.table_name
-    left join known as t on t.id = coalesce(s.successor, e.table_id)
     left join lateral (select * from versions_of_030(e.whole) where e.is_old offset 0) as old on true
+    left join lineages() as t on t.id = coalesce(e.table_id, old.table_id)
     left join (values ('before'), ('after')) as side (version)
       on case side.version when 'before' then e.before is not null and not is_trimmed else e.after is not null end;`;
 

@@ -6,6 +6,7 @@ import { personColumn, readKinds } from "../inference/kinds.js";
 import { take } from "../ledger/relay.js";
 import { headOf, type OpenLog } from "../log.js";
 import { isMigrated } from "../migrated.js";
+import { outdatedHolds } from "../removing/staleness.js";
 
 const WAITING_MAX = 1_000_000;
 /** A monitor needs its answer also while the ledger is down. */
@@ -46,6 +47,8 @@ export interface Status {
   readonly isGuarded: boolean;
   readonly tables: readonly TableStatus[];
   readonly holds: readonly string[];
+  /** The holds whose tables a migration has altered, if any. They stop each erasure and expiry. */
+  readonly staleHolds?: readonly string[];
 }
 
 export async function statusOf(log: OpenLog): Promise<Status> {
@@ -63,7 +66,17 @@ export async function statusOf(log: OpenLog): Promise<Status> {
        array(select name from holds order by 1) as holds`,
   );
   const tables = (await withKinds(query, await tablesOf(query))).map(({ id: _, isUnerasable: __, ...table }) => table);
-  return { log: name, recorded, problem, ...(await backlogOf(query, recorded)), isGuarded, tables, holds };
+  const [backlog, staleHolds] = [await backlogOf(query, recorded), await outdatedHolds(log)];
+  return {
+    log: name,
+    recorded,
+    problem,
+    ...backlog,
+    isGuarded,
+    tables,
+    holds,
+    ...(staleHolds.length > 0 && { staleHolds }),
+  };
 }
 
 /** @param recorded - Default: each event with a number counts as sent. */
