@@ -61,7 +61,7 @@ VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
-    "d257e5cc658aef5e56bed29f8046ca306ade98b90b9fc9226a9cf3cd0632bfae",  # this release
+    "baf195d29f6602cd6d554c00062d2be9594301381edc20e8059d26bfb7b52dff",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
@@ -1538,6 +1538,7 @@ class Details:
 
     def __init__(self, file):
         self.file, self.notices, self.named, self.expiries, self.weight = file, [], {}, {}, 0
+        self.by_key, self.highest = {}, {}
         self.counts = {"shown": 0, "erased": 0, "expired": 0, "missing": 0, "notIncluded": 0}
 
     def add(self, row):
@@ -1549,6 +1550,22 @@ class Details:
         elif key:
             row.lacks_details = True
             self.counts["notIncluded"] += 1
+        key, notice = self.notices and EVENT_KEY.fullmatch(row.key), self.by_key.get(row.key)
+        if key and key[1] in self.highest and getattr(row, "event", None) == "appended":
+            self.highest[key[1]] = max(self.highest[key[1]], int(row.key[len(key[1]):][:10]))
+        if notice and notice.change == self.change_of(row):
+            notice.is_listed = True
+
+    @staticmethod
+    def change_of(row):
+        return shown(row, "txId caller"), row.value and hashlib.sha256(row.value).digest()
+
+    def end(self, facts):
+        """A notice at a time or a number that the file covers must be one of its changes."""
+        for each in self.notices:
+            is_passed = int(each.key[len(each.log):][:10]) <= self.highest[each.log]
+            has_room = each.key.startswith(facts.prefix) and (is_passed or facts.is_over and each.time < facts.until)
+            need(each.is_listed or not has_room, "its changes lack a notice of erasure, so that is of another history")
 
     def state_of(self, row, log, expected):
         page = self.file.take_notice()
@@ -1579,13 +1596,17 @@ class Details:
         key = proof.map == "records" and row and row.value and EVENT_KEY.fullmatch(row.key)
         erased, expired = (key and form.fullmatch(row.value) for form in (ERASED, EXPIRED))
         need(erased or expired, "a proof in it shows no notice of erasure")
-        notice = Record(service=proof.service, seqno=row.txId.seqno, shown=shown(row, "key txId time caller"))
+        notice = Record(service=proof.service, seqno=row.txId.seqno, shown=shown(row, "key txId time caller"),
+                        key=row.key, log=key[1], time=row.time, change=self.change_of(row), is_listed=False)
+        self.by_key[row.key] = notice
+        self.highest.setdefault(key[1], 0)
         log, digests = key[1].decode(errors="replace"), erased[1].decode()[1:-1].split('","') if erased else []
         self.weight += 10 + len(digests)
         need(self.weight <= NOTICE_DIGESTS_MAX, "its notices name too many digests")
         for each in digests:
             self.named.setdefault((log, each), []).append(notice)
         if expired:
+            notice.shown["before"] = expired[1].decode()
             self.expiries.setdefault(log, []).append((expired[1].decode(), notice))
         self.notices.append(notice)
         return notice
@@ -1641,6 +1662,7 @@ def check_changes(file, trust, is_witnessed, on_row, has_callers):
     facts.level = level_of(facts, is_witnessed)
     if file.has_details or any(details.counts.values()):
         facts.details = details.counts
+    details.end(facts)
     for notice in details.notices:
         facts.level = weakest(facts.level, side_level(facts, notice, True, is_witnessed))
     if has_callers:
@@ -2276,7 +2298,7 @@ def events_text(facts):
 def details_text(facts):
     names = {"notIncluded": "not included"}
     counts = [f"{count:,} {names.get(state, state)}" for state, count in getattr(facts, "details", {}).items() if count]
-    return f"; details of {', '.join(counts)}" if counts else ""
+    return f"; details of {', '.join(counts) or 'no event'}" if hasattr(facts, "details") else ""
 
 
 def has_unused_prefix(facts):
@@ -2463,8 +2485,9 @@ def verdict_of(options, on_row):
             raise
     if options.details and facts.kind != "audit-file":
         raise Unchecked("the file of a state has no details")
-    if options.details and getattr(facts, "details", {}).get("notIncluded"):
-        facts.details.update(missing=facts.details["notIncluded"], notIncluded=0)
+    if options.details and not hasattr(facts, "events"):
+        counts = facts.details = getattr(facts, "details", Details(None).counts)
+        counts.update(missing=counts["missing"] + counts["notIncluded"], notIncluded=0)
     check_question(facts, asked)
     if policy and not getattr(facts, "has_checkpoint", False):
         raise Unchecked("the file has no checkpoint, so no policy can be checked. Ask for one with witnesses")

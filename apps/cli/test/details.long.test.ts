@@ -61,7 +61,8 @@ test("each event's details are shown, erased or expired, and the earlier report 
   expect([partsOf(file).notices.length, file.includes("Ada"), heard]).toEqual([2, false, []]);
   const csv = csvOf(page.table).join("");
   expect(csv).toContain('"name: Grace\nip: 192.0.2.7"');
-  expect(csv).toContain('<erased> by ""dpo (program\'s word)"" at 2025-01-13 00:00:00 (UTC)');
+  expect(csv).toContain('<erased> by ""dpo"" (unverified) at 2025-01-13 00:00:00 (UTC)');
+  expect(csv).toContain("for all before 2025-01-11 00:00:00 (UTC)");
   expect(csv).not.toContain("hmacSha256");
   expect(await judge(earlier)).toMatchObject({ result: "proven", details: { shown: 5 } });
 
@@ -161,6 +162,48 @@ test("a notice counts only for earlier events, and only a member at the top has 
   expect((await judge(file)).states).toEqual(["missing"]);
   const notice = auditFilePage((await acme.proof(key)).proof);
   expect((await judge(file.replace("{}\nend", `${notice}{}\nend`))).result).toBe("refused");
+});
+
+test("a notice from a copy of the folder is refused where the file covers its time or its number", async () => {
+  const { at, db, ledger, clock, digests, judge } = await story();
+  await ledger.close();
+  await cp(at("ledger"), at("copy"), { recursive: true });
+  const [copy, own] = [
+    await opened(at("copy"), { clock: () => clock.nowMs }),
+    await opened(at("ledger"), { clock: () => clock.nowMs }),
+  ];
+  const { keys } = await copy.log("acme").noteErasure({ digests: [digests[0]] });
+  const notice = auditFilePage((await copy.proof(keys[0])).proof);
+  async function forged(to: Date) {
+    const file = await db.report(own.log("acme"), { to });
+    return (await judge(file.replace(partsOf(file).texts[0], `${notice}{}`))).result;
+  }
+  const earlier = new Date(clock.nowMs);
+  clock.nowMs += DAY_MS;
+  expect([await forged(earlier), await forged(new Date(clock.nowMs - 60_000))]).toEqual(["proven", "refused"]);
+
+  // An ordinary record can have the form of a notice, and the number of an earlier event.
+  const key = "acme/0000000001-3fa94c1e";
+  await own.put(key, { "sealane:erased": [digests[0]] });
+  const file = await db.report(own.log("acme"), { to: earlier });
+  const borrowed = `${auditFilePage((await own.proof(key)).proof)}{}`;
+  expect((await judge(file.replace(partsOf(file).texts[0], borrowed))).result).toBe("refused");
+});
+
+test("a row never gets into the ledger, and misplaced details are named", async () => {
+  const { db, ledger, heard, judge, clock } = await story();
+  const [log, made] = [ledger.log("other"), conceal({ name: "Ada" })];
+  for (const value of [{ ...made }, { details: made.row }, { note: JSON.stringify(made) }])
+    await expect(log.append(value)).rejects.toMatchObject({ code: "malformed" });
+  await expect(ledger.put("row", made.row)).rejects.toMatchObject({ code: "malformed" });
+  expect(() => conceal("x".repeat(2 ** 23))).toThrow("characters");
+  await log.append({ data: { details: made.details } });
+  await expect.poll(() => heard).toEqual([expect.stringContaining("no report will show its details")]);
+  clock.nowMs += DAY_MS;
+  for (const details of [db.details, undefined]) {
+    const file = await db.report(log, { details, to: new Date(clock.nowMs - 60_000) });
+    expect((await judge(file, { flags: ["--details"] })).title).toContain("; details of no event");
+  }
 });
 
 test("after a restore of the database, a row that is back stays hidden, and a lost one is missing", async () => {
@@ -338,6 +381,7 @@ test("a tenant's key erases only for its log, and --with confirms notices after 
 
   // The holder of a former key makes up a notice in a copy.
   const copy = await opened(at("copy"));
+  await copy.log("acme").append("This takes the number of the true notice.");
   await db.erase(copy.log("acme"), [kept]);
   const invented = partsOf(await db.report(copy.log("acme"))).notices[0];
   await writeFile(at("true.html"), file);

@@ -119,14 +119,19 @@ export function recordKey(key: string): string {
 }
 
 export function jsonText(value: unknown): string {
+  let text: string;
   try {
-    const text = writeJson(value);
+    text = writeJson(value);
     if (text.includes('{"type":"Buffer","data":[')) warnOnce(BUFFER);
-    return text;
   } catch (cause) {
     throw malformed(cause instanceof WireError ? cause.message : "the value cannot be written as JSON", cause);
   }
+  valueGuard.check?.(text);
+  return text;
 }
+
+/** `conceal` sets this once it has made a row, so that other programs pay nothing for it. */
+export const valueGuard: { check?: (json: string) => void } = {};
 
 export function txIdText(txId: string): string {
   try {

@@ -10,6 +10,8 @@
 export const ERASURE_TAG = "sealane:erasure";
 /** A report has each notice that it needs as a whole. So many digests take 67 kB. */
 export const NOTICE_DIGESTS_MAX = 1_000;
+/** Escapes make a line of details up to seven times as long, and a verifier takes 64 Mi. */
+export const DETAILS_CHARS_MAX = 8 * 1_048_576;
 const ERASED = /^\{"sealane:erased":\[("[0-9a-f]{64}"(?:,"[0-9a-f]{64}"){0,999})\]\}$/;
 const EXPIRED = /^\{"sealane:expiredBefore":"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z)"\}$/;
 

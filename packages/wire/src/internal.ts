@@ -9,7 +9,15 @@ export { type Soundness, soundnessOf } from "./api/soundness.js";
 export { AWAITS_REPAIR, awaitsRepair } from "./api/standing.js";
 export * as shape from "./api/stored-shapes.js";
 export { type JoinerApp, parseJoinerApp, unableToLead } from "./api/upgrade.js";
-export { ERASURE_TAG, type Erasure, erasureIn, erasureOf, erasureText, NOTICE_DIGESTS_MAX } from "./erasure-notice.js";
+export {
+  DETAILS_CHARS_MAX,
+  ERASURE_TAG,
+  type Erasure,
+  erasureIn,
+  erasureOf,
+  erasureText,
+  NOTICE_DIGESTS_MAX,
+} from "./erasure-notice.js";
 export {
   EVENT_DIGITS,
   EVENTS_TABLE,

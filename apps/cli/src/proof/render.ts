@@ -153,17 +153,17 @@ export function changeLine(row: AuditRow): string {
 
 function detailsJson(details: NonNullable<AuditRow["details"]>): object {
   if (!("notice" in details)) return details;
-  const { key, txId, time, caller = null } = details.notice;
-  return { state: details.state, notice: { key, txId: formatTxId(txId), time: iso(time), caller } };
+  const { key, txId, time, caller = null, before } = details.notice;
+  return { state: details.state, notice: { key, txId: formatTxId(txId), time: iso(time), caller, before } };
 }
 
 /** The state comes first, so that no text of a user can pass for another one. */
 function detailsText(details: NonNullable<AuditRow["details"]>): string {
   if (details.state === "shown") return `details shown: ${details.text}`;
   if (details.state === "missing") return "details missing";
-  const { key, time, caller } = details.notice;
+  const { key, time, caller, before } = details.notice;
   const by = caller === undefined ? "" : ` by ${JSON.stringify(caller)}`;
-  return `details ${details.state}${by} at ${iso(time)} in ${JSON.stringify(key)}`;
+  return `details ${details.state}${by} at ${iso(time)} in ${JSON.stringify(key)}${before === undefined ? "" : `, for all before ${before}`}`;
 }
 
 function userText(user: NonNullable<AuditRow["user"]> | null): string {

@@ -4,6 +4,7 @@ import { ReceiptError } from "@sealane/verify";
 import { type Detailed, DetailsCheck, detailedIn, fitsDigest } from "@sealane/verify/internal";
 import type { AuditFacts, ExportFacts, ProvenChange } from "@sealane/verify/parts";
 import { fieldsOf } from "@sealane/wire";
+import { DETAILS_CHARS_MAX } from "@sealane/wire/internal";
 import type { CallOptions } from "../call-options.js";
 import { malformed } from "../errors.js";
 import { getProof, refusal } from "../evidence.js";
@@ -15,8 +16,7 @@ import type { ReportOptions } from "./options.js";
 
 /** Each database takes so many parameters in one query. SQLite once took only 999. */
 const BATCH_DIGESTS = 500;
-/** Escapes make a line up to seven times as long, and a verifier takes 64 Mi characters. */
-const TEXT_CHARS_MAX = 8 * 1_048_576;
+const DIGESTS_NAMED_MAX = 10;
 const KEEP_TEXT = "Keep `text` in a column of text, because one of JSON changes its bytes";
 
 type RowsOf = NonNullable<ReportOptions["details"]>;
@@ -32,6 +32,7 @@ export class DetailLines {
   readonly #proven = new Set<ListedNotice>();
   /** How many rows exist although a notice names them. */
   #returned = 0;
+  readonly #returnedDigests: string[] = [];
 
   constructor(client: Client, trust: Trust, call: CallOptions, rowsOf: RowsOf, notices: LogNotices) {
     this.#client = client;
@@ -64,7 +65,11 @@ export class DetailLines {
   async end(facts: ExportFacts): Promise<AuditFacts> {
     if (this.#returned > 0) {
       const what = `a report leaves out the details of ${this.#returned} of its events, because a notice has erased them`;
-      process.emitWarning(`${what}. Your database still has their rows, or has them again. Delete them`, "Sealane");
+      const which = `The first digests are ${this.#returnedDigests.join(", ")}`;
+      process.emitWarning(
+        `${what}. Your database still has their rows, or has them again. Delete them. ${which}`,
+        "Sealane",
+      );
     }
     return { ...facts, ...(await this.#check.end(facts).catch(refuse)) };
   }
@@ -74,13 +79,14 @@ export class DetailLines {
     const rows: unknown = await this.#rowsOf([...new Set(events.map(({ digest }) => digest))]);
     if (!Array.isArray(rows) || rows.some((row) => typeof fieldsOf(row).digest !== "string"))
       throw malformed('"details" must return a list of rows, each with the texts `digest`, `salt` and `text`');
-    return new Map(rows.map((row) => [fieldsOf(row).digest, row]));
+    // A program may delete a text by setting it to null.
+    return new Map(rows.filter((row) => fieldsOf(row).text !== null).map((row) => [fieldsOf(row).digest, row]));
   }
 
   async #linesOf(event: Event, row: unknown): Promise<string> {
     const { book } = this.#notices;
     if (row !== undefined && !book.names(event)) return this.#checked(JSON.stringify(shownOf(event, row)));
-    if (row !== undefined) this.#returned += 1;
+    if (row !== undefined && ++this.#returned <= DIGESTS_NAMED_MAX) this.#returnedDigests.push(event.digest);
     const notice = book.excuseFor(event)?.notice;
     if (notice === undefined || this.#proven.has(notice)) return this.#checked("{}");
     const { proof } = await getProof(this.#client, notice.key, { ...this.#call, at: notice.txId });
@@ -105,7 +111,7 @@ function shownOf({ digest, key }: Event, row: unknown): { readonly salt: string;
   const what = `the row for the details of ${JSON.stringify(key)}`;
   if (typeof salt !== "string" || typeof text !== "string")
     throw malformed(`${what} needs \`salt\` and \`text\` as strings, as \`conceal\` made them. ${KEEP_TEXT}`);
-  if (text.length > TEXT_CHARS_MAX) throw malformed(`${what} has more than ${TEXT_CHARS_MAX} characters`);
+  if (text.length > DETAILS_CHARS_MAX) throw malformed(`${what} has more than ${DETAILS_CHARS_MAX} characters`);
   if (fitsDigest(digest, salt, text)) return { salt, text };
   throw malformed(`${what} does not fit its digest. ${KEEP_TEXT}. Without that row, the report calls them missing`);
 }

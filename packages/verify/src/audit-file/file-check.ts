@@ -61,10 +61,10 @@ function withDemandedDetails(row: AuditRow): AuditRow {
 }
 
 function withDemandedCounts(facts: AuditFacts): AuditFacts {
-  const { details } = facts;
-  return details?.notIncluded
-    ? { ...facts, details: { ...details, missing: details.notIncluded, notIncluded: 0 } }
-    : facts;
+  if (facts.events !== undefined) return facts;
+  const { missing = 0, notIncluded = 0 } = facts.details ?? {};
+  const details = { shown: 0, erased: 0, expired: 0, ...facts.details, missing: missing + notIncluded, notIncluded: 0 };
+  return { ...facts, details };
 }
 
 class FileCheck {

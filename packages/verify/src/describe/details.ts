@@ -32,7 +32,7 @@ export function detailWords({ details, notices = [] }: AuditFacts): DetailWords 
   ];
   const further = notices.length - NOTICES_LISTED_MAX;
   return {
-    count: counts.length === 0 ? "" : `; details of ${counts.join(", ")}`,
+    count: details === undefined ? "" : `; details of ${counts.join(", ") || "no event"}`,
     state: missing > 0 ? "lacks details" : undefined,
     fields: [
       ...notices.slice(0, NOTICES_LISTED_MAX).map(noticeField),
@@ -42,7 +42,10 @@ export function detailWords({ details, notices = [] }: AuditFacts): DetailWords 
   };
 }
 
-function noticeField({ key, caller, time, events }: NoticePart): Field {
+function noticeField({ key, caller, time, events, before }: NoticePart): Field {
   const by = caller === undefined ? "without a caller" : `by ${quoted(caller)}`;
-  return { label: "Notice of erasure", text: `${quoted(key)} ${by} at ${iso(time)}, for ${counted(events, "event")}` };
+  return {
+    label: "Notice of erasure",
+    text: `${quoted(key)} ${by} at ${iso(time)}, for ${counted(events, "event")}${before === undefined ? "" : ` from before ${before}`}`,
+  };
 }

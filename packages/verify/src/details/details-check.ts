@@ -5,6 +5,7 @@
  *     {…}                  the proof of a notice, if this event is the first that needs it
  *     {"salt","text"}      its details, or {} without them
  */
+import { sha256 } from "@noble/hashes/sha2.js";
 import { equalBytes, fieldsOf, formatTxId } from "@sealane/wire";
 import { eventKeyIn } from "@sealane/wire/internal";
 import { falseFile, strictly } from "../audit-file/layers.js";
@@ -37,6 +38,8 @@ interface Kept {
   readonly digest: Uint8Array;
   /** How many events of the file it accounts for. */
   events: number;
+  /** Whether it is a change of the file too. */
+  isListed: boolean;
 }
 
 /** It keeps one page, and the digests of the notices. Add nothing after an error. */
@@ -44,6 +47,9 @@ export class DetailsCheck<Row extends ProvenChange> {
   readonly #options: ProofOptions;
   readonly #book = new NoticeBook<Kept>();
   readonly #notices: Kept[] = [];
+  readonly #byKey = new Map<string, Kept>();
+  /** For each log with a notice, the highest number that the file has appended since then. */
+  readonly #highest = new Map<string, number>();
   readonly #counts = { shown: 0, erased: 0, expired: 0, missing: 0, notIncluded: 0 };
   /** The rows of the page that have not been returned, the last one first. */
   #waiting: { readonly row: Row; readonly event: Detailed | undefined }[] = [];
@@ -70,6 +76,7 @@ export class DetailsCheck<Row extends ProvenChange> {
     const details = this.#detailsOf(event, line, decoder.decode(row.key));
     if (this.#notices.at(-1)?.events === 0) throw unneeded();
     this.#counts[details.state] += 1;
+    this.#follow(row);
     return [{ ...row, details }, ...this.#plainRows()];
   }
 
@@ -82,13 +89,15 @@ export class DetailsCheck<Row extends ProvenChange> {
       throw falseFile("a proof in it shows no notice of erasure");
     const { txId, time, caller } = change;
     const notice = {
-      ...{ log, seqno: txId.seqno, events: 0, anchor: { ...facts, receipt: "" } },
-      shown: { key: decoder.decode(change.key), txId, time, caller },
-      digest: await this.#options.crypto.sha256(change.value),
+      ...{ log, seqno: txId.seqno, events: 0, isListed: false, anchor: { ...facts, receipt: "" } },
+      shown: { key: decoder.decode(change.key), txId, time, caller, ...("before" in erasure && erasure) },
+      digest: sha256(change.value),
     };
     if (!this.#book.add(notice, erasure))
       throw new ReceiptError("too-large", "its notices name too many digests. Ask for shorter periods");
     this.#notices.push(notice);
+    this.#byKey.set(notice.shown.key, notice);
+    this.#highest.set(log, this.#highest.get(log) ?? 0);
   }
 
   /** @param file - The facts of the file's own pages. */
@@ -96,6 +105,10 @@ export class DetailsCheck<Row extends ProvenChange> {
     if (this.awaitsLine) throw falseFile("the details of an event are left out");
     const notices: NoticePart[] = [];
     for (const kept of this.#notices) {
+      if (!kept.isListed && this.#hasRoomFor(kept, file))
+        throw falseFile(
+          `its changes lack the notice of erasure ${quoted(kept.shown.key)}, so that is of another history`,
+        );
       const part = sidePart(kept.anchor, file, true);
       notices.push({ ...kept.shown, events: kept.events, ...part, ...(await this.#confirm(kept, file)) });
     }
@@ -120,10 +133,27 @@ export class DetailsCheck<Row extends ProvenChange> {
     return { state: "shown", text };
   }
 
+  /** A notice comes before the first event that needs it, and so before its own place in the file. */
+  #follow(row: Row): void {
+    if (this.#notices.length === 0) return;
+    const { log = "", number = 0 } = eventKeyIn(row.key) ?? {};
+    const highest = this.#highest.get(log);
+    if (highest !== undefined && row.event === "appended") this.#highest.set(log, Math.max(highest, number));
+    const kept = this.#byKey.get(decoder.decode(row.key));
+    if (kept !== undefined && isSame(row, kept)) kept.isListed = true;
+  }
+
+  /** Whether the file would have this notice among its changes, if both had one history. */
+  #hasRoomFor({ log, shown: { key, time } }: Kept, { prefix, until, isOver }: ExportFacts): boolean {
+    const isPassed = (eventKeyIn(key)?.number ?? 0) <= (this.#highest.get(log) ?? 0);
+    return key.startsWith(decoder.decode(prefix)) && (isPassed || (isOver && time < until));
+  }
+
   #plainRows(): Row[] {
     const rows: Row[] = [];
     for (let next = this.#waiting.at(-1); next !== undefined && next.event === undefined; next = this.#waiting.at(-1)) {
       rows.push(next.row);
+      this.#follow(next.row);
       this.#waiting.pop();
     }
     return rows;
@@ -135,10 +165,10 @@ export class DetailsCheck<Row extends ProvenChange> {
    * those.
    */
   async #confirm(
-    { log, shown, digest }: Kept,
+    kept: Kept,
     { map, prefix: own, standing }: ExportFacts,
   ): Promise<Pick<SidePart, "confirmedBy" | "unconfirmed">> {
-    const { reference, crypto } = this.#options;
+    const [{ reference }, { log, shown }] = [this.#options, kept];
     if (reference === undefined || standing === "former") return {};
     const prefix = log.startsWith(decoder.decode(own)) ? own : new TextEncoder().encode(log);
     let found: ProvenChange | undefined;
@@ -146,14 +176,15 @@ export class DetailsCheck<Row extends ProvenChange> {
       found ??= changes.find(({ key, txId }) => txId.seqno === shown.txId.seqno && decoder.decode(key) === shown.key);
     });
     if ("reason" in answer) return { unconfirmed: answer.reason };
-    const isSame =
-      found?.value !== undefined &&
-      found.caller === shown.caller &&
-      formatTxId(found.txId) === formatTxId(shown.txId) &&
-      equalBytes(await crypto.sha256(found.value), digest);
-    if (!isSame) throw falseFile(`the ${reference.type} has no record of a notice of erasure in it`);
+    if (found === undefined || !isSame(found, kept))
+      throw falseFile(`the ${reference.type} has no record of a notice of erasure in it`);
     return { confirmedBy: reference.type };
   }
+}
+
+function isSame({ value, caller, txId }: ProvenChange, { shown, digest }: Kept): boolean {
+  const isAlike = caller === shown.caller && formatTxId(txId) === formatTxId(shown.txId);
+  return isAlike && value !== undefined && equalBytes(sha256(value), digest);
 }
 
 function unneeded(): ReceiptError {

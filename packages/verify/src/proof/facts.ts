@@ -156,6 +156,8 @@ export type EventDetails =
 /** The event that has declared an erasure. */
 export interface ProvenNotice extends Pick<ProvenChange, "txId" | "time" | "caller"> {
   readonly key: string;
+  /** For an expiry: the time before which the details of events may be gone, in ISO 8601. */
+  readonly before?: string;
 }
 
 export interface NoticePart extends ProvenNotice, SidePart {

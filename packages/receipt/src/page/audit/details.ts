@@ -1,7 +1,7 @@
 /** The cells of the column with the details of events. */
 import type { AuditRow } from "@sealane/verify";
 import { columnsOf, counted } from "@sealane/verify/parts";
-import type { Erasure } from "@sealane/wire/internal";
+import { callerParts, type Erasure } from "@sealane/wire/internal";
 import { fieldsOf } from "./fields.js";
 import type { Cell } from "./rows.js";
 import type { Zone } from "./time.js";
@@ -12,18 +12,26 @@ import type { Zone } from "./time.js";
 export function detailsCell(details: NonNullable<AuditRow["details"]>, zone: Zone): Cell {
   if (details.state === "missing") return { mark: "missing", text: "" };
   if (details.state !== "shown") {
-    const { caller, time } = details.notice;
-    const by = caller === undefined ? "" : `by ${JSON.stringify(caller)} `;
-    return { mark: details.state, text: `${by}at ${zone.moment(time)}` };
+    const { caller, time, before } = details.notice;
+    const { caller: name, isProgramsWord, via } = callerParts(caller ?? "");
+    const by = caller === undefined ? "" : `by ${JSON.stringify(name)}${isProgramsWord ? " (unverified)" : ""} `;
+    const through = via === undefined ? "" : `via ${JSON.stringify(via)} `;
+    const scope = before === undefined ? "" : `, ${expiryText(before, zone)}`;
+    return { mark: details.state, text: `${by}${through}at ${zone.moment(time)}${scope}` };
   }
   const members = columnsOf(details.text);
   if (members === undefined) return details.text;
-  return fieldsOf(members, undefined).map(({ name, cell }) => `${name}: ${cell}`);
+  // In a CSV, a line break in a value would look like the start of another member.
+  const oneLine = (text: string): string => (/[\n\r]/.test(text) ? JSON.stringify(text) : text);
+  return fieldsOf(members, undefined).map(({ name, cell }) => `${oneLine(name)}: ${oneLine(`${cell}`)}`);
 }
 
 export function noticeCell(erasure: Erasure, zone: Zone): Cell {
-  const mark = "notice of erasure";
-  if ("digests" in erasure) return { mark, text: `for ${counted(erasure.digests.length, "digest")}` };
-  const beforeMs = Date.parse(erasure.before);
-  return { mark, text: `for all before ${Number.isNaN(beforeMs) ? erasure.before : zone.moment(beforeMs)}` };
+  const text =
+    "digests" in erasure ? `for ${counted(erasure.digests.length, "digest")}` : expiryText(erasure.before, zone);
+  return { mark: "notice of erasure", text };
+}
+
+function expiryText(before: string, zone: Zone): string {
+  return `for all before ${Number.isNaN(Date.parse(before)) ? before : zone.moment(Date.parse(before))}`;
 }
