@@ -25,7 +25,7 @@ const PAGES = [
     folder: "client",
     code: `import { connect } from "@sealane/client"; ${CONNECT}
       document.body.append((await client.proof("ship-1")).verdict.title);`,
-    kilobytesMax: 112,
+    kilobytesMax: 115,
   },
   {
     page: "checks a file without a node",

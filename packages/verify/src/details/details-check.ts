@@ -133,7 +133,7 @@ export class DetailsCheck<Row extends ProvenChange> {
     return { state: "shown", text };
   }
 
-  /** A notice comes before the first event that needs it, and so before its own place in the file. */
+  /** The proof of a notice stands before an event that needs it, and so before its own change. */
   #follow(row: Row): void {
     if (this.#notices.length === 0) return;
     const { log = "", number = 0 } = eventKeyIn(row.key) ?? {};
