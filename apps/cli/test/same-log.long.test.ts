@@ -137,6 +137,7 @@ function comparable(seen: object): object {
     .replaceAll(" via app  (", " (")
     .replace(/\d{4}-\d\d-\d\d[T ][\d:.]+Z?/g, "TIME")
     .replace(/(?<![\d.])\d+\.\d+(?="| )/g, "TX")
+    .replace(/(?<=digests are )[0-9a-f]{64}/, "DIGEST")
     .replace(/\d+ seconds?/g, "SECONDS");
   return JSON.parse(text);
 }
