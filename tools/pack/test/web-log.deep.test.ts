@@ -101,7 +101,7 @@ test("its standalone server logs, shows one user's events, forgets her, and give
     .waitFor();
   const cells = await page.locator("td[data-label=Details]").allInnerTexts();
   expect(cells).toEqual([
-    expect.stringMatching(/^erased\s*by "privacy-office \(program's word\)" at \d{4}-/i),
+    expect.stringMatching(/^erased\s*by "privacy-office" \(unverified\) at \d{4}-/i),
     expect.stringMatching(/^name: Grace Hopper\s+address: 192\.0\.2\.2$/),
   ]);
 
