@@ -31,7 +31,10 @@ export function conceal(value: unknown): {
   const bytes = randomBytes(SALT_BYTES);
   const [salt, digest] = [bytes.toString("hex"), createHmac("sha256", bytes).update(text).digest("hex")];
   recent.set(salt, "salt").set(digest, "digest");
-  for (const oldest of recent.keys()) if (recent.size <= RECENT_MAX || !recent.delete(oldest)) break;
+  for (const oldest of recent.keys()) {
+    if (recent.size <= RECENT_MAX) break;
+    recent.delete(oldest);
+  }
   valueGuard.check = checkValue;
   return { row: { digest, salt, text }, details: { hmacSha256: digest } };
 }
