@@ -251,6 +251,7 @@ test("a restore of the ledger loses a notice, and the same call fixes that", asy
   expect(fixed).toMatchObject({ result: "proven", states: ["erased", "erased"] });
 
   // The restored ledger confirms its own notices, and refutes the one that it has lost.
+  await restored.close();
   const key = ["--encryption-key", at("ledger/recovery-key.pem")];
   await ok("ledger", "recover-secrets", at("restored"), ...key, "--out", at("secrets.json"));
   const trust = [
@@ -264,6 +265,11 @@ test("a restore of the ledger loses a notice, and the same call fixes that", asy
   await ok("verify", at("report.html"), ...trust);
   await writeFile(at("before.html"), before);
   expect(await command(["verify", at("before.html"), ...trust])).toMatchObject({ code: 1, out: [] });
+
+  // A backup from before a notice neither confirms nor refutes it.
+  const older = ["--service-cert", at("ledger/service.pem"), "--with", at("old-backup"), ...trust.slice(-2)];
+  const { code, out } = await command(["verify", at("before.html"), ...older]);
+  expect([code, out.join("\n")]).toEqual([1, expect.stringContaining("the ledger reaches only to")]);
 });
 
 test("a mistake of the maker is an error before the first byte", async () => {

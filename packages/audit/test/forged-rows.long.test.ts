@@ -18,10 +18,10 @@ const EVENTS = ["watch", "insert", "update", "update", "truncate", "insert", "up
   return [{ tableId: 1 }, tags, { what }, { key: { id: 1 } }, { index }].map((layer) => JSON.stringify(layer));
 });
 
-function written() {
+function written(count = EVENTS.length) {
   const ledger = Object.assign(new StampedLedger(), { recoveries: [] });
   let earlier = { from: null, count: null, behind: [] };
-  for (const [index, layers] of EVENTS.entries()) {
+  for (const [index, layers] of EVENTS.slice(0, count).entries()) {
     const batch = { first: index + 1, digests: [eventDigest(SEED, layers)] };
     const notices = index === 0 ? [{ number: 1, what: "watch", tableId: 1, table: TABLE }] : [];
     const given = { ...batch, log: "shop", notices, layers: index < 3 ? undefined : [layers] };
@@ -60,7 +60,11 @@ async function fileWithout(hidden, edit) {
   for (const part of listing.parts)
     for (const { number } of listing.eventsOn(part, await add(part), part === listing.parts.at(-1)))
       if (number !== hidden) lines.push(JSON.stringify({ seed: SEED, layers: EVENTS[number - 1] }));
-  const reference = {
+  return { file: await packed({ lines }, service), reference: referenceTo(ledger) };
+}
+
+function referenceTo(ledger) {
+  return {
     type: "ledger",
     key: () => expect.unreachable(),
     async period({ map, prefix, since, until }, onChanges) {
@@ -69,7 +73,6 @@ async function fileWithout(hidden, edit) {
       return facts;
     },
   };
-  return { file: await packed({ lines }, service), reference };
 }
 
 const drop = (page, at) => at >= 0 && page.transactions.splice(at, 1);
@@ -114,4 +117,13 @@ test("no level above asserted passes, and the ledger refuses that too", async ()
   ]);
   const cases = verdicts.map((_, index) => [`${index}.html`, "--service-cert", "service.pem"]);
   expect(verifyInPython(cases, dir)).toMatchObject(verdicts);
+});
+
+test("a ledger that ends before a part of a true file neither confirms nor refutes it", async () => {
+  const { file, reference: whole } = await fileWithout(0, EDITS["only its line goes"]);
+  const early = referenceTo(written(2));
+  const period = (question, onChanges) => (question.map === "audit" ? early : whole).period(question, onChanges);
+  const verdict = await verify(file, { serviceCertificate: servicePem, reference: { ...whole, period } });
+  expect(verdict).toMatchObject({ result: "limited" });
+  expect(verdict.facts.erasures.unconfirmed).toContain("the ledger reaches only to");
 });

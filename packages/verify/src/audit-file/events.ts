@@ -13,7 +13,7 @@ import { membersIn } from "../proof/document.js";
 import { ExportCheck } from "../proof/export-check.js";
 import type { ExportFacts, NoticePart, ProvenChange, SidePart } from "../proof/facts.js";
 import type { ProofOptions } from "../proof/page-check.js";
-import { blamePage, sideOptions, sidePart } from "../proof/side-part.js";
+import { blamePage, outOfReach, sideOptions, sidePart } from "../proof/side-part.js";
 import { BATCHES, changesOf, eventsIn, type ListedEvent, NOTICES, readErased } from "./batches.js";
 import { TAG } from "./index-keys.js";
 import { IndexedFileCheck } from "./indexed-file.js";
@@ -52,7 +52,7 @@ export class AuditFileCheck {
   #indexed: IndexedFileCheck | undefined;
   #noticePages: ExportCheck | undefined;
   readonly #notices = new Notices();
-  readonly #noticeTexts: string[] = [];
+  readonly #noticeTexts = new Map<string, Pick<ProvenChange, "time" | "txId">>();
   /** Set once the notices have ended. */
   #log: { readonly noticed: ExportFacts; readonly selection: Selection } | undefined;
   /** The events whose lines must follow, the last one first. */
@@ -143,7 +143,7 @@ export class AuditFileCheck {
   async #confirmNotices(noticed: ExportFacts, facts: ExportFacts, mustBeAll: boolean): Promise<SidePart> {
     const part = sidePart(noticed, facts, !mustBeAll || noticed.basis === "ledger");
     const { reference } = this.#options;
-    const unseen = new Set(this.#noticeTexts);
+    const unseen = new Map(this.#noticeTexts);
     if (reference === undefined || facts.standing === "former" || (unseen.size === 0 && !mustBeAll)) return part;
     const { map, prefix, since, until } = noticed;
     let hasOthers = false;
@@ -151,9 +151,12 @@ export class AuditFileCheck {
       for (const change of this.#own(changes)) hasOthers = !unseen.delete(textOf(change)) || hasOthers;
     });
     if ("reason" in answer) return { ...part, unconfirmed: answer.reason };
-    if (unseen.size > 0) throw falseFile(`the ${reference.type} has no record of an erasure or notice in it`);
+    const [first] = unseen.values();
+    const unconfirmed = outOfReach(reference, answer, first);
+    if (first !== undefined && unconfirmed === undefined)
+      throw falseFile(`the ${reference.type} has no record of an erasure or notice in it`);
     if (mustBeAll && hasOthers) throw falseFile(`the ${reference.type} has a notice that it lacks`);
-    return { ...part, confirmedBy: reference.type };
+    return unconfirmed === undefined ? { ...part, confirmedBy: reference.type } : { ...part, unconfirmed };
   }
 
   async #addNotices(line: string, scope: Scope & { readonly isVersion2: boolean }): Promise<void> {
@@ -161,7 +164,7 @@ export class AuditFileCheck {
     for (const change of this.#own(await this.#noticePages.add(line).catch(blamePage))) {
       if (!scope.isVersion2) readErased(change.value);
       this.#notices.add(change.value, change.time);
-      this.#noticeTexts.push(textOf(change));
+      this.#noticeTexts.set(textOf(change), { time: change.time, txId: change.txId });
     }
     if (this.#noticePages.cursor !== null) return;
     const noticed = await this.#noticePages.end().catch(blamePage);

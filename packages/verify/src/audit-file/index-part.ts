@@ -3,9 +3,9 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { base64, concatBytes, equalBytes, fieldsOf, formatTxId, fromUtf8, utf8 } from "@sealane/wire";
 import { ExportCheck } from "../proof/export-check.js";
-import type { ExportFacts, ProvenChange, Reference, SidePart } from "../proof/facts.js";
+import type { ExportFacts, NoAnswer, PeriodAnswer, ProvenChange, Reference, SidePart } from "../proof/facts.js";
 import type { ProofOptions } from "../proof/page-check.js";
-import { blamePage, sideOptions, sidePart } from "../proof/side-part.js";
+import { blamePage, outOfReach, sideOptions, sidePart } from "../proof/side-part.js";
 import { falseFile } from "./layers.js";
 import type { Part } from "./listing.js";
 
@@ -15,6 +15,12 @@ export interface Side {
   readonly facts: ExportFacts;
   /** It stands for all its changes. */
   readonly digest: string;
+  readonly latest: ProvenChange | undefined;
+}
+
+interface Answer extends PeriodAnswer {
+  /** The digest of each key, or of all under "". */
+  readonly digests: ReadonlyMap<string, string>;
 }
 
 export class PartCheck {
@@ -24,6 +30,7 @@ export class PartCheck {
   #pages: ExportCheck | undefined;
   #lastSeqno: number | undefined;
   #digest = "";
+  #latest: ProvenChange | undefined;
 
   /** @param isSide - False only for the last export, which has the root of the file. */
   constructor(part: Part, options: ProofOptions, isSide: boolean) {
@@ -44,6 +51,7 @@ export class PartCheck {
     const changes = await this.#blaming(this.#pages.add(line));
     if (prefix !== "") this.#follow(changes, page.transactions);
     if (this.#isSide && this.#options.reference !== undefined) this.#digest = changes.reduce(extended, this.#digest);
+    this.#latest = changes.at(-1) ?? this.#latest;
     return changes;
   }
 
@@ -54,7 +62,7 @@ export class PartCheck {
     // Otherwise anyone could put the notices of an earlier file into this one.
     if (facts.since !== part.since || facts.until !== part.until || !facts.isOver)
       throw falseFile("a part of it is about another period");
-    return { part, facts, digest: this.#digest };
+    return { part, facts, digest: this.#digest, latest: this.#latest };
   }
 
   /** Each change of a key links to the one before, so not even its signer can drop one between. */
@@ -93,22 +101,24 @@ export async function joinSides(
     .reduce((weakest, each) => (each.isInLedger ? weakest : each));
   if (reference === undefined || file.standing === "former") return joined;
 
-  const answers = new Map<string, ReadonlyMap<string, string>>();
+  const answers = new Map<string, Answer>();
+  let unconfirmed: string | undefined;
   for (const side of sides) {
     // Each question to the files of a ledger reads them all.
     const prefix = isRemoval(side) && reference.type === "ledger" ? removals : side.part.prefix;
     const name = `${side.part.map} ${prefix}`;
     const answer = answers.get(name) ?? (await digestsIn(reference, { ...side.part, prefix }));
-    if (typeof answer === "string") return { ...joined, unconfirmed: answer };
+    if ("reason" in answer) return { ...joined, unconfirmed: answer.reason };
     answers.set(name, answer);
-    if ((answer.get(side.part.prefix) ?? "") !== side.digest)
-      throw falseFile(`the ${reference.type} has other notices or events`);
+    if ((answer.digests.get(side.part.prefix) ?? "") === side.digest) continue;
+    const reason = outOfReach(reference, answer, side.latest);
+    if (reason === undefined) throw falseFile(`the ${reference.type} has other notices or events`);
+    unconfirmed = reason;
   }
-  return { ...joined, confirmedBy: reference.type };
+  return unconfirmed === undefined ? { ...joined, confirmedBy: reference.type } : { ...joined, unconfirmed };
 }
 
-/** @returns The digest of each key, or of all under "". A text says why there is no answer. */
-async function digestsIn(reference: Reference, part: Part): Promise<ReadonlyMap<string, string> | string> {
+async function digestsIn(reference: Reference, part: Part): Promise<Answer | NoAnswer> {
   const digests = new Map<string, string>();
   const answer = await reference.period({ ...part, prefix: utf8(part.prefix) }, (changes) => {
     for (const change of changes) {
@@ -116,7 +126,7 @@ async function digestsIn(reference: Reference, part: Part): Promise<ReadonlyMap<
       digests.set(key, extended(digests.get(key) ?? "", change));
     }
   });
-  return "reason" in answer ? answer.reason : digests;
+  return { ...answer, digests };
 }
 
 function extended(digest: string, { txId, time, key, value }: ProvenChange): string {

@@ -20,7 +20,7 @@ import type {
   SidePart,
 } from "../proof/facts.js";
 import type { ProofOptions } from "../proof/page-check.js";
-import { blamePage, sideOptions, sidePart } from "../proof/side-part.js";
+import { blamePage, outOfReach, sideOptions, sidePart } from "../proof/side-part.js";
 import { verifyProof } from "../proof/verify-proof.js";
 import { ReceiptError } from "../receipt/errors.js";
 import { quoted } from "../visible-text.js";
@@ -176,6 +176,8 @@ export class DetailsCheck<Row extends ProvenChange> {
       found ??= changes.find(({ key, txId }) => txId.seqno === shown.txId.seqno && decoder.decode(key) === shown.key);
     });
     if ("reason" in answer) return { unconfirmed: answer.reason };
+    const unconfirmed = outOfReach(reference, answer, shown);
+    if (unconfirmed !== undefined) return { unconfirmed };
     if (found === undefined || !isSame(found, kept))
       throw falseFile(`the ${reference.type} has no record of a notice of erasure in it`);
     return { confirmedBy: reference.type };

@@ -6,7 +6,7 @@ import { falseProof } from "./errors.js";
 import { ExportCheck } from "./export-check.js";
 import type { Anchor, ExportFacts, ProofFacts, ProvenChange, SidePart, UserRecord } from "./facts.js";
 import type { ProofOptions } from "./page-check.js";
-import { blamePage, sideOptions, sidePart } from "./side-part.js";
+import { blamePage, outOfReach, sideOptions, sidePart } from "./side-part.js";
 import { verifyProof } from "./verify-proof.js";
 
 export const USERS_MAP = "public:sealane.gov.users";
@@ -82,12 +82,15 @@ export class CallersCheck {
     if (reference === undefined || file.standing === "former") return part;
     let count = 0;
     let isSame = true;
-    const answer = await reference.period({ map, prefix, since, until: Math.min(end, file.issuedAt) }, (changes) => {
+    const due = Math.min(end, file.issuedAt);
+    const answer = await reference.period({ map, prefix, since, until: due }, (changes) => {
       for (const change of changes) isSame = isSameChange(change, this.#changes[count++]) && isSame;
     });
     if ("reason" in answer) return { ...part, unconfirmed: answer.reason };
-    if (isSame && (this.#changes[count]?.time ?? end) >= Math.min(end, file.issuedAt))
-      return { ...part, confirmedBy: reference.type };
+    const next = this.#changes[count];
+    if (isSame && (next?.time ?? end) >= due) return { ...part, confirmedBy: reference.type };
+    const unconfirmed = isSame ? outOfReach(reference, answer, next) : undefined;
+    if (unconfirmed !== undefined) return { ...part, unconfirmed };
     throw falseProof(`the ${reference.type} has other records of its callers`);
   }
 }

@@ -273,7 +273,8 @@ export interface Reference {
 
 export type KeyAnswer = Pick<ProofFacts, "change" | "older" | "next" | "issuedAt" | "recoveries" | "keyCodecs">;
 
-export type PeriodAnswer = Pick<ExportFacts, "isOver" | "hasOlder" | "issuedAt" | "recoveries" | "keyCodecs">;
+export type PeriodAnswer = Pick<ExportFacts, "isOver" | "hasOlder" | "issuedAt" | "recoveries" | "keyCodecs"> &
+  Partial<Pick<ExportFacts, "last">>;
 
 export interface NoAnswer {
   /** Continues the sentence "It was not confirmed: …", and says what to do. */

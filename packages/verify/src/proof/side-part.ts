@@ -2,10 +2,10 @@
  * A part of a file with a root of its own: the erasures of an audit log, or the records of callers
  * (docs/spec/proofs.md §9). It is checked with the key that it names, and that must be the file's.
  */
-import { errorCode, fromBase64 } from "@sealane/wire";
+import { errorCode, formatTxId, fromBase64 } from "@sealane/wire";
 import { membersIn } from "./document.js";
 import { falseProof } from "./errors.js";
-import type { Anchor, SidePart } from "./facts.js";
+import type { Anchor, PeriodAnswer, ProvenChange, Reference, SidePart } from "./facts.js";
 import type { ProofOptions } from "./page-check.js";
 
 /** @param page - The first one of the part. */
@@ -30,4 +30,22 @@ export function sidePart(side: Anchor, file: Anchor, isInLedger: boolean): SideP
 
 function noKey(): Error {
   return falseProof("a page names no key");
+}
+
+/**
+ * A backup, or a folder that is open, may end before a part that was made later than the file's own
+ * pages. It then lacks that part's changes without refuting them.
+ * @param latest - The last change that the part shows.
+ * @returns Why the answer cannot confirm the part; undefined if it reaches far enough.
+ */
+export function outOfReach(
+  { type }: Reference,
+  { isOver, issuedAt, last }: PeriodAnswer,
+  latest: Pick<ProvenChange, "time" | "txId"> | undefined,
+): string | undefined {
+  if (isOver || latest === undefined || latest.time < issuedAt) return undefined;
+  // Several entries can have one time.
+  if (latest.time === issuedAt && latest.txId.seqno <= (last?.seqno ?? 0)) return undefined;
+  const end = new Date(issuedAt).toISOString();
+  return `the ${type} reaches only to ${end}, which is before ${formatTxId(latest.txId)} of the file. Use a newer one`;
 }
