@@ -16,6 +16,8 @@ import { newDirectory, ok } from "./service.js";
 
 const DAY_MS = 86_400_000;
 const START_MS = Date.UTC(2025, 0, 10);
+/** As it stands in a file. The letters alone may occur in any base64. */
+const ADA = String.raw`\"Ada\"`;
 
 async function opened(folder: string, options = {}) {
   const ledger = await open(folder, options);
@@ -51,6 +53,7 @@ async function story() {
 test("each event's details are shown, erased or expired, and the earlier report still passes", async () => {
   const { report, judge, forget, heard, acme } = await story();
   const earlier = await report({ timeZone: "Europe/Berlin" });
+  expect(earlier).toContain(ADA);
   await forget();
   const file = await report({ record: true });
   const { result, title, states, rows, page } = await judge(file);
@@ -58,7 +61,7 @@ test("each event's details are shown, erased or expired, and the earlier report 
   expect(title).toContain("is complete: events 1 to 10, without a gap");
   expect(title).toContain("; details of 2 shown, 2 erased, 1 expired (recorded");
   expect(rows[4].details.notice).toMatchObject({ key: "acme/0000000011", caller: "dpo (program's word)" });
-  expect([partsOf(file).notices.length, file.includes("Ada"), heard]).toEqual([2, false, []]);
+  expect([partsOf(file).notices.length, file.includes(ADA), heard]).toEqual([2, false, []]);
   const csv = csvOf(page.table).join("");
   expect(csv).toContain('"name: Grace\nip: 192.0.2.7"');
   expect(csv).toContain('<erased> by ""dpo"" (unverified) at 2025-01-13 00:00:00 (UTC)');
@@ -213,7 +216,7 @@ test("after a restore of the database, a row that is back stays hidden, and a lo
   await forget();
   db.rows = backup;
   const file = await report();
-  expect(file).not.toContain("Ada");
+  expect(file).not.toContain(ADA);
   expect(await judge(file)).toMatchObject({
     result: "limited",
     states: ["shown", "shown", "erased", "missing", "erased"],

@@ -63,8 +63,7 @@ describe.concurrent("the view", () => {
       await app.query("insert into notes values ($1, 'ada', $2)", [id, body]);
     await app.query("delete from notes");
     await audit.record({ what: "login", data: { author: "ada", agent: "\0" } });
-    expect(await audit.erase(BY_AUTHOR)).toBe(7);
-    expect(await has("ada")).toBe(0);
+    expect([await has('"ada'), await audit.erase(BY_AUTHOR), await has('"ada')]).toEqual([7, 7, 0]);
   });
 });
 
