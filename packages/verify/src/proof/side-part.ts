@@ -35,7 +35,7 @@ function noKey(): Error {
 /**
  * A backup, or a folder that is open, may end before a part that was made later than the file's own
  * pages. It then lacks that part's changes without refuting them.
- * @param latest - The last change that the part shows.
+ * @param latest - The last change of the part that the answer would have to contain.
  * @returns Why the answer cannot confirm the part; undefined if it reaches far enough.
  */
 export function outOfReach(
