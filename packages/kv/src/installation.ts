@@ -1,5 +1,6 @@
 /** Fills an empty store with the state of a snapshot, key by key. */
-import { type MapWrites, type Seqno, seqno, type TxId, type View } from "@sealane/wire";
+import { type Seqno, seqno, type TxId, type View } from "@sealane/wire";
+import { type BuildSteps, BulkLoad } from "./bulk/bulk-load.js";
 import { checkKey, checkMapName, checkValue } from "./check.js";
 import { KvError } from "./errors.js";
 import type { Maps } from "./maps.js";
@@ -18,13 +19,16 @@ export interface CommittedEntry {
 export interface Installation {
   /** Begins a map. @returns a function that takes its keys. Everything is copied. */
   map(map: { readonly name: string; readonly changedAt: number }): (entry: CommittedEntry) => void;
-  /** Ends the snapshot. The store can be used now. */
+  /** Ends the snapshot, and builds its maps. The store can be used now. */
   end(): void;
+  /** @internal Does the work of `end` with pauses. Call `end` afterwards. */
+  steps?(): BuildSteps;
 }
 
 /** @param ended - Called when the maps hold the whole state. */
 export function installation(maps: Maps, at: TxId, viewAt: ViewAt, ended: () => void): Installation {
-  const changes = maps.pages.begin();
+  const load = new BulkLoad(maps);
+  const steps = load.build();
   const names = new Set<string>();
 
   function install(name: string, changedAt: number, { key, value, writtenAt }: CommittedEntry): void {
@@ -32,13 +36,9 @@ export function installation(maps: Maps, at: TxId, viewAt: ViewAt, ended: () => 
     checkValue(value);
     if (writtenAt > changedAt)
       throw new KvError("bad-seqno", `map ${name} changed at ${changedAt}, but was written at ${writtenAt}`);
-    if (maps.latestValue(name, key) !== undefined) throw new KvError("bad-write-set", `map ${name} has a key twice`);
-    const txId = { view: viewAt(seqno(writtenAt)), seqno: seqno(writtenAt) };
-    const write: MapWrites = { name, writes: [[key, value]], removes: [] };
-    for (const index of maps.indexChanges(write)) maps.change(index, txId);
-    maps.change(write, txId, changedAt);
-    // A page that has left the cache is copied for its next change. This frees the old one.
-    maps.pages.commit(changes);
+    const entry = { key, value, txId: { view: viewAt(seqno(writtenAt)), seqno: seqno(writtenAt) } };
+    load.add(name, changedAt, entry);
+    load.addToIndexes(name, changedAt, entry);
   }
 
   return {
@@ -50,8 +50,9 @@ export function installation(maps: Maps, at: TxId, viewAt: ViewAt, ended: () => 
       names.add(name);
       return (entry) => install(name, changedAt, entry);
     },
+    steps: () => steps,
     end() {
-      maps.commitAll();
+      while (steps.next().done !== true);
       ended();
     },
   };

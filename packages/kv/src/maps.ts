@@ -6,7 +6,7 @@ import { Tree } from "./pages/tree.js";
 import type { MapVersion } from "./reader.js";
 
 /** What a snapshot adds to a key and its value: two lengths, a seqno, and padding. */
-const KEY_OVERHEAD_BYTES = 32;
+export const KEY_OVERHEAD_BYTES = 32;
 export const NO_KEYS: MapVersion = { root: EMPTY, size: 0, bytes: 0, changedAt: 0 };
 
 export class Maps {
@@ -36,7 +36,7 @@ export class Maps {
   }
 
   /** Applies changes to the latest version of one map. @returns undefined if no key is left. */
-  change({ name, writes, removes }: MapWrites, txId: TxId, changedAt: number = txId.seqno): MapVersion | undefined {
+  change({ name, writes, removes }: MapWrites, txId: TxId): MapVersion | undefined {
     const { tree } = this;
     let { root, size, bytes } = this.latest.get(name) ?? NO_KEYS;
     for (const key of removes) {
@@ -53,7 +53,7 @@ export class Maps {
       if (replacedBytes === undefined) size += 1;
       root = next;
     }
-    const after = size === 0 ? undefined : { root, size, bytes, changedAt };
+    const after = size === 0 ? undefined : { root, size, bytes, changedAt: txId.seqno };
     setVersion(this.latest, name, after);
     return after;
   }

@@ -75,6 +75,7 @@ export class Disk {
 
   discardFrom(position) {
     this.bytes = this.bytes.subarray(0, position);
+    return false;
   }
 
   handleLoss(why) {
@@ -136,7 +137,7 @@ export class World {
     const checkpoint = readCheckpoint(file);
     if (checkpoint !== undefined) expect(fromUtf8(checkpoint.owner)).toBe(`at ${checkpoint.seqno}`);
     this.store = new Store(maps, file, checkpoint);
-    const derived = new Set(Array.from(this.store.paged.adoptIndexes(), ({ type, map }) => `${type} ${map}`));
+    const derived = new Set(Array.from(this.store.paged.adopt(), ({ type, map }) => `${type} ${map}`));
     this.states.length = this.store.lastSeqno + 1;
     return [...derived];
   }

@@ -102,7 +102,10 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
       return { level: "warn", message, fields: { event: type, name } };
     }
     case "rebuilding": {
-      const { type, why, map } = event;
+      const { type, why, map, percent, stage } = event;
+      const work = stage === undefined ? "that work" : `its ${stage}`;
+      if (percent !== undefined)
+        return info(`This node is ${percent} % through ${work}.`, { event: type, map, stage, percent });
       const what = map === undefined ? "builds pages.cache from its ledger" : `reads all of "${map}" for its indexes`;
       const message = `This node ${what}, because ${why}. A large state takes minutes.`;
       return { level: "warn", message, fields: { event: type, map } };

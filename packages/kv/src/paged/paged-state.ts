@@ -1,5 +1,6 @@
 /** What only a store with a page file does: checkpoints, and copies for snapshots. */
 import type { Seqno } from "@sealane/wire";
+import { repack } from "../bulk/bulk-load.js";
 import { isIndex } from "../indexes.js";
 import type { Maps } from "../maps.js";
 import { type PageFile, type PageRef, SLOT_BYTES, slotsFor } from "../pages/page-file.js";
@@ -10,7 +11,21 @@ import { type CopiedMap, RankedCopy, type Ranking } from "./ranked-copy.js";
 import { adoptIndexes, findStaleIndex, type IndexWork, indexesToStore, type StoredIndexes } from "./stored-indexes.js";
 
 /** A step of a checkpoint writes this many bytes, which takes about a millisecond. */
-const STEP_BYTES = 256 * 1024;
+const STEP_BYTES = 128 * 1024;
+/** To look at a page that the file has takes as long as to write this many bytes. */
+const LOOK_BYTES = 32;
+/** The ledger's syncs wait behind that of this file, so it must never have much to do. */
+const STEPS_PER_SYNC = 8;
+/**
+ * A start builds a file again if it is this many times as long as its pages. A snapshot alone can
+ * leave it three times as long.
+ */
+const EMPTY_FACTOR = 4;
+/** Less free room than this, or than the cache has, is not worth that. */
+const FREE_BYTES_MIN = 8 * 1024 * 1024;
+
+/** What a start does at one of its pauses. */
+export type StartWork = IndexWork | { readonly type: "repack"; readonly map?: undefined; readonly done: number };
 
 /**
  * After `sync`, make the file durable, and pass to `next` whether that has worked. The result says
@@ -36,10 +51,10 @@ export class PagedState {
   /** The newest durable checkpoint. Its pages stay as they are until the next one is durable. */
   #last: { readonly number: number; readonly pin: SlotSet } | undefined;
   #undeclared: readonly StoredIndexes[] = [];
-  /** Whether `adoptIndexes` has derived indexes that no checkpoint has yet. */
-  hasNewIndexes = false;
+  /** Whether `adopt` has built trees that no checkpoint has yet. */
+  hasNewTrees = false;
 
-  /** @param from - Call `adoptIndexes` before any other use of the store. */
+  /** @param from - Call `adopt` before any other use of the store. */
   constructor(maps: Maps, file: PageFile, from: Checkpoint | undefined) {
     this.#maps = maps;
     this.#file = file;
@@ -82,16 +97,26 @@ export class PagedState {
     return Math.ceil(this.#maps.pages.cache.unwrittenBytes / SLOT_BYTES);
   }
 
+  /** About how many steps a checkpoint would take now. */
+  get checkpointSteps(): number {
+    const { bytes, unwrittenBytes } = this.#maps.pages.cache;
+    return Math.ceil((unwrittenBytes + (LOOK_BYTES * bytes) / SLOT_BYTES) / STEP_BYTES);
+  }
+
   /** How many pages of the last checkpoint were replaced. A replay would read each of them. */
   get replacedPages(): number {
     return this.#maps.pages.held;
   }
 
-  /** Yields at each pause, while it compares indexes with their maps or derives them again. */
-  *adoptIndexes(): Generator<IndexWork, void, undefined> {
-    const { writes } = this.#file;
+  /** Makes the indexes fit the program, and moves the pages of a mostly empty file to its start. */
+  *adopt(): Generator<StartWork, void, undefined> {
+    const { writes, storage } = this.#file;
     this.#undeclared = yield* adoptIndexes(this.#maps, this.#undeclared, this.#random);
-    this.hasNewIndexes = this.unwrittenPages > 0 || this.#file.writes > writes;
+    const { committed, end } = this.#maps.pages.slots;
+    const used = committed.size;
+    if (end > EMPTY_FACTOR * used && (end - used) * SLOT_BYTES >= Math.min(FREE_BYTES_MIN, storage.cacheBytes))
+      for (const done of repack(this.#maps)) yield { type: "repack", done };
+    this.hasNewTrees = this.unwrittenPages > 0 || this.#file.writes > writes;
   }
 
   /** The store may change at each pause. @returns a map whose indexes have an outdated version. */
@@ -156,26 +181,23 @@ export class PagedState {
     yield "sync";
     if (this.#last !== undefined) pages.unpin(this.#last.pin);
     this.#last = { number, pin };
-    this.hasNewIndexes = false;
-    this.#file.storage.discardFrom(pages.slots.end * SLOT_BYTES);
+    this.hasNewTrees = false;
+    while (this.#file.storage.discardFrom(pages.slots.end * SLOT_BYTES)) yield "pause";
     return true;
   }
 
-  *#writePages(pin: SlotSet): Generator<"pause", boolean, unknown> {
+  *#writePages(pin: SlotSet): CheckpointSteps {
     const { cache } = this.#maps.pages;
-    const slots: number[] = [];
-    cache.forEach(({ slot, isInFile }) => {
-      if (!isInFile && pin.has(slot)) slots.push(slot);
-    });
-    let bytes = 0;
-    for (const slot of Uint32Array.from(slots).sort()) {
+    let [bytes, steps] = [0, 0];
+    for (const slot of pin.sharedWith(cache.slots)) {
       const page = cache.find(slot);
-      if (page === undefined || page.isInFile) continue;
+      if (page === undefined) continue;
+      bytes += page.isInFile ? LOOK_BYTES : page.bytes.length;
       if (!cache.write(page)) return false;
-      bytes += page.bytes.length;
       if (bytes < STEP_BYTES) continue;
       bytes = 0;
-      yield "pause";
+      if (++steps % STEPS_PER_SYNC > 0) yield "pause";
+      else if ((yield "sync") !== true) return false;
     }
     return true;
   }

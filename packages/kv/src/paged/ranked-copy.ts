@@ -10,14 +10,12 @@
  */
 import type { CommittedEntry } from "../installation.js";
 import type { PageRef } from "../pages/page-file.js";
-import type { Pages } from "../pages/pages.js";
+import { BLOCK_BYTES, type Pages } from "../pages/pages.js";
 import { entriesIn } from "../pages/walk.js";
 import type { MapVersion } from "../reader.js";
 
 const HEAD_BYTES = 4 + 4 + 4 + 8;
 const RANKS = 2 ** 32;
-/** With its seal, a full block takes four slots. */
-const BLOCK_BYTES = 16 * 1024 - 64;
 /** Each part has an open block while entries are dealt out, so these take 8 MiB. */
 const PARTS_MAX = 512;
 const PART_BYTES = 2 * 1024 * 1024;

@@ -11,6 +11,7 @@
  * the application may open a folder too.
  */
 import { equalBytes } from "@sealane/wire";
+import { BulkLoad } from "../bulk/bulk-load.js";
 import { ownerOfIndex } from "../indexes.js";
 import type { Maps } from "../maps.js";
 import { anyEntryIn, dropTree, entriesIn, type WalkedEntry } from "../pages/walk.js";
@@ -30,6 +31,8 @@ export interface IndexWork {
   readonly map: string;
   /** `stale` comes once before `derive`, if only a version had vouched for the wrong indexes. */
   readonly type: "compare" | "stale" | "derive";
+  /** The part that is done, from 0 to 1. */
+  readonly done?: number;
 }
 
 /** The indexes of one map. */
@@ -75,13 +78,15 @@ export function* adoptIndexes(
     for (const _ of dropTree(maps.pages, root)) maps.pages.commit(changes);
   }
   for (const name of declared.keys()) {
-    const root = isKept(name) ? undefined : maps.latest.get(name)?.root;
+    const version = isKept(name) ? undefined : maps.latest.get(name);
+    if (version === undefined) continue;
+    const load = new BulkLoad(maps);
     let count = 0;
-    for (const entry of root === undefined ? [] : entriesIn(maps.pages, root)) {
-      if (count++ % STEP_ENTRIES === 0) yield { map: name, type: "derive" };
-      for (const index of derived(maps, name, entry)) maps.change(index, entry.txId);
-      maps.pages.commit(changes);
+    for (const entry of entriesIn(maps.pages, version.root)) {
+      if (count++ % STEP_ENTRIES === 0) yield { map: name, type: "derive", done: count / version.size / 2 };
+      load.addToIndexes(name, version.changedAt, entry);
     }
+    for (const done of load.build()) yield { map: name, type: "derive", done: (1 + done) / 2 };
   }
   maps.commitAll();
   return kept.filter(({ map }) => !declared.has(map));

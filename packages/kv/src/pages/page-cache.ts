@@ -6,8 +6,8 @@
  * The hash table is our own, because a `Map` whose keys change all the time makes much garbage.
  */
 import { PAGE_BYTES } from "./page.js";
-import type { PageFile, PageRef } from "./page-file.js";
-import type { SlotSet } from "./slots.js";
+import { type PageFile, type PageRef, slotsFor } from "./page-file.js";
+import { SlotSet } from "./slots.js";
 import { ValueMemory } from "./value-memory.js";
 
 /** Free memory that stays allocated: 4 MiB, which writes use while they wait for their commit. */
@@ -49,6 +49,8 @@ export class PageCache {
   #skipsLeft = 0;
   readonly #spare: CachedPage[] = [];
   readonly #values = new ValueMemory();
+  /** The slots of all pages here. A walk through the pages of a large cache would stop the node. */
+  readonly slots = new SlotSet();
   /** How many pages have left to make room. */
   evictions = 0;
   /** How many bytes here the file lacks. */
@@ -68,7 +70,7 @@ export class PageCache {
   /** Includes free memory. This takes time for each page. */
   get allocatedBytes(): number {
     let bytes = this.#values.freeBytes + this.#spare.length * PAGE_BYTES;
-    this.forEach((page) => {
+    this.#forEach((page) => {
       bytes += page.bytes.buffer.byteLength;
     });
     return bytes;
@@ -95,6 +97,7 @@ export class PageCache {
     page.wasUsed = false;
     if (++this.#count > this.#buckets.length) this.#grow();
     this.#link(page);
+    this.slots.add(slot, slotsFor(page.bytes.length));
     this.#bytes += page.bytes.length;
     if (!isInFile) this.unwrittenBytes += page.bytes.length;
     return page;
@@ -111,6 +114,7 @@ export class PageCache {
     }
     page.next = undefined;
     this.#count -= 1;
+    this.slots.remove(page.slot, slotsFor(page.bytes.length));
     this.#bytes -= page.bytes.length;
     if (!page.isInFile) this.unwrittenBytes -= page.bytes.length;
     if (page.bytes.length !== PAGE_BYTES) this.#values.free(page.bytes);
@@ -142,10 +146,8 @@ export class PageCache {
     }
   }
 
-  /** @param visit - It may remove the page that it gets. */
-  forEach(visit: (page: CachedPage) => void): void {
-    for (const first of this.#buckets)
-      for (let page = first, next = page?.next; page; page = next, next = page?.next) visit(page);
+  #forEach(visit: (page: CachedPage) => void): void {
+    for (const first of this.#buckets) for (let page = first; page; page = page.next) visit(page);
   }
 
   #memoryFor(content: Uint8Array | undefined): CachedPage {
@@ -163,7 +165,7 @@ export class PageCache {
 
   #grow(): void {
     const pages: CachedPage[] = [];
-    this.forEach((page) => void pages.push(page));
+    this.#forEach((page) => void pages.push(page));
     this.#buckets = bucketsOf(2 * this.#buckets.length);
     for (const page of pages) this.#link(page);
   }

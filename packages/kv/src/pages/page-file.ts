@@ -41,8 +41,11 @@ export interface PageStorage {
   read(position: number, length: number): Uint8Array;
   /** @param parts - Borrowed for the call. @returns false if the disk refuses them. */
   write(position: number, parts: readonly Uint8Array[]): boolean;
-  /** Nobody needs the bytes from this position on. After 0, no read may find a head. */
-  discardFrom(position: number): void;
+  /**
+   * Nobody needs the bytes from this position on. After 0, no read may find a head.
+   * @returns true if it has freed only some of them, and wants another call.
+   */
+  discardFrom(position: number): boolean;
   /**
    * A page is lost, and `LostPageError` is about to be thrown. A handler may catch that, and answer
    * as if a key did not exist. So the host must use nothing that the store's owner produces later.

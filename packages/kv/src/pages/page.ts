@@ -107,6 +107,22 @@ export function keyAt(page: Uint8Array, index: number): Uint8Array {
   return page.subarray(start, start + keyBytesAt(page, start - 2));
 }
 
+/** The key of an entry that lies in no page. Borrowed from it. */
+export function keyOfEntry(entry: Uint8Array): Uint8Array {
+  return entry.subarray(2, 2 + keyBytesAt(entry, 0));
+}
+
+/** Compares the keys of the entries that begin at these places, like `compareKeys`. */
+export function compareEntries(a: Uint8Array, atA: number, b: Uint8Array, atB: number): number {
+  const lengthA = keyBytesAt(a, atA);
+  const lengthB = keyBytesAt(b, atB);
+  for (let index = 2, end = 2 + Math.min(lengthA, lengthB); index < end; index++) {
+    const difference = (a[atA + index] ?? 0) - (b[atB + index] ?? 0);
+    if (difference !== 0) return difference;
+  }
+  return lengthA - lengthB;
+}
+
 /** The page to which an entry of an inner page leads. */
 export function childAt(page: Uint8Array, index: number): PageRef {
   return refAt(page, payloadOf(page, index));

@@ -17,6 +17,9 @@ const LOCKED_SLOTS_END = 2 ** 32 / PAGE_ENTRIES_MAX;
 /** One step of a snapshot may have to read this many, which takes some milliseconds. */
 const MISSING_SLOTS_MAX = 256;
 
+/** Loose bytes are stored in blocks of this size. With its seal, a full one takes four slots. */
+export const BLOCK_BYTES = 16 * 1024 - 64;
+
 /** An empty leaf. Every empty map has this page, and no file holds it. */
 export const EMPTY: PageRef = { slot: 0, version: 0 };
 
@@ -121,12 +124,8 @@ export class Pages {
   get canLock(): boolean {
     if (this.file === undefined) return true;
     const { committed, end } = this.slots;
-    let missing = committed.size;
-    if (2 * missing * SLOT_BYTES > this.file.storage.cacheBytes || end > LOCKED_SLOTS_END) return false;
-    this.cache.forEach(({ slot, bytes }) => {
-      if (committed.has(slot)) missing -= slotsFor(bytes.length);
-    });
-    return missing <= MISSING_SLOTS_MAX && this.cache.locked === undefined;
+    if (2 * committed.size * SLOT_BYTES > this.file.storage.cacheBytes || end > LOCKED_SLOTS_END) return false;
+    return committed.countBeyond(this.cache.slots) <= MISSING_SLOTS_MAX && this.cache.locked === undefined;
   }
 
   /** Pins the committed version. None of its pages leaves the memory until `unpin`. */
@@ -139,10 +138,10 @@ export class Pages {
   /** Frees the pages that only this pin of `slots` has kept. */
   unpin(pin: SlotSet): void {
     if (this.cache.locked === pin) this.cache.locked = undefined;
-    this.slots.unpin(pin);
-    this.cache.forEach((page) => {
-      if (!this.slots.isTaken(page.slot)) this.cache.remove(page);
-    });
+    for (const slot of this.slots.unpin(pin).sharedWith(this.cache.slots)) {
+      const page = this.cache.find(slot);
+      if (page !== undefined) this.cache.remove(page);
+    }
   }
 
   /** Stores bytes that belong to no version, until `freeLoose`. They are copied. */
@@ -150,6 +149,13 @@ export class Pages {
     const { slot, version } = this.#add(bytes);
     this.cache.trim();
     return { slot, version };
+  }
+
+  /** Stores a finished page or a long value for a store that is being filled. It is copied. */
+  createCommitted(bytes: Uint8Array): PageRef {
+    const ref = this.createLoose(bytes);
+    this.slots.commit(ref.slot, slotsFor(bytes.length));
+    return ref;
   }
 
   freeLoose({ slot }: PageRef, length: number): void {

@@ -34,9 +34,7 @@ export class SlotSet {
 
   /** This takes time for each slot. */
   get size(): number {
-    let size = 0;
-    for (let index = 0; index < this.#bits.length; index++) size += bitCount(this.byteAt(index));
-    return size;
+    return this.countBeyond(new SlotSet());
   }
 
   has(slot: number): boolean {
@@ -76,6 +74,21 @@ export class SlotSet {
     return first;
   }
 
+  /** How many of its slots the other set lacks. */
+  countBeyond(other: SlotSet): number {
+    let count = 0;
+    for (let index = 0; index < this.#bits.length; index++)
+      count += bitCount(this.byteAt(index) & ~other.byteAt(index));
+    return count;
+  }
+
+  /** The slots that the other set has too, in order. Both sets may change meanwhile. */
+  *sharedWith(other: SlotSet): Generator<number, void, undefined> {
+    for (let index = 0; index < this.#bits.length; index++)
+      for (let bits = this.byteAt(index) & other.byteAt(index); bits !== 0; bits &= bits - 1)
+        yield 8 * index + 31 - Math.clz32(bits & -bits);
+  }
+
   copy(): SlotSet {
     return new SlotSet(this.bits.slice());
   }
@@ -99,7 +112,7 @@ export class Slots {
     this.#takenCount = committed.size;
   }
 
-  get committed(): Pick<SlotSet, "has" | "size"> {
+  get committed(): Pick<SlotSet, "has" | "size" | "countBeyond" | "copy"> {
     return this.#committed;
   }
 
@@ -110,10 +123,6 @@ export class Slots {
   /** No slot from this one on is taken. */
   get end(): number {
     return Math.max(FIRST_SLOT, 8 * this.#taken.bits.length);
-  }
-
-  isTaken(slot: number): boolean {
-    return this.#taken.has(slot);
   }
 
   /** @returns the first of this many slots in a row. */
@@ -163,17 +172,20 @@ export class Slots {
     return pin;
   }
 
-  unpin(pin: SlotSet): void {
+  /** @returns the slots that this has freed. */
+  unpin(pin: SlotSet): SlotSet {
     this.#pins.splice(this.#pins.indexOf(pin), 1);
-    const { bits } = pin;
+    const bits = new Uint8Array(pin.bits.length);
     for (let index = 0; index < bits.length; index++) {
-      let freed = (bits[index] ?? 0) & ~this.#committed.byteAt(index);
+      let freed = pin.byteAt(index) & ~this.#committed.byteAt(index);
       if (freed === 0) continue;
       for (const other of this.#pins) freed &= ~other.byteAt(index);
+      bits[index] = freed;
       this.#taken.removeBits(index, freed);
       this.#takenCount -= bitCount(freed);
       this.#freedSinceReturn += bitCount(freed);
     }
+    return new SlotSet(bits);
   }
 }
 

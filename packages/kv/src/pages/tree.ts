@@ -301,7 +301,7 @@ function childIndex(found: number): number {
 }
 
 /** The shortest key that is greater than `a` and at most `b`. So inner pages stay small. */
-function shortestAfter(a: Uint8Array, b: Uint8Array): Uint8Array {
+export function shortestAfter(a: Uint8Array, b: Uint8Array): Uint8Array {
   let length = 1;
   while (compareKeys(b.subarray(0, length), a) <= 0) length++;
   return b.slice(0, length);

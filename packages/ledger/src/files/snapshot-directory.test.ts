@@ -77,7 +77,7 @@ test("reads a snapshot in pieces", async () => {
 test("syncs a large snapshot several times while it grows", async () => {
   const { disk, snapshots } = await open();
   const file = await snapshots.create(seqno(9));
-  const piece = new Uint8Array(8 * 1024 * 1024);
+  const piece = new Uint8Array(1024 * 1024);
   for (let count = 0; count < 5; count++) await file.append(piece);
   expect(disk.log.filter((line) => line.startsWith("sync"))).toHaveLength(2);
 });

@@ -27,7 +27,7 @@ import { writeAtomically } from "./whole-file.js";
  * A growing file is synced each time it has this many new bytes. One sync of gigabytes would delay
  * the syncs of the ledger.
  */
-const SYNC_BYTES = 16 * 1024 * 1024;
+const SYNC_BYTES = 2 * 1024 * 1024;
 
 /** A snapshot file that was skipped, and the reason. */
 export interface UnusableSnapshot {

@@ -76,9 +76,17 @@ export type Happening =
   | { readonly type: "snapshot-skipped"; readonly name: string; readonly why: string }
   /**
    * The node builds its page file from the ledger, or goes through all of `map` for its indexes.
-   * This may take minutes, and loses nothing.
+   * This may take minutes, and loses nothing. Long work repeats the event with its progress.
    */
-  | { readonly type: "rebuilding"; readonly why: string; readonly map?: string }
+  | {
+      readonly type: "rebuilding";
+      readonly why: string;
+      readonly map?: string;
+      /** How much of `stage` is done, or of all work if there is no stage. */
+      readonly percent?: number;
+      /** A node loads a snapshot first, and then replays the entries after it. */
+      readonly stage?: "snapshot" | "replay";
+    }
   /**
    * The node has written a damaged or missing file again. `what` names the file, and `from` says
    * where the good bytes came from, such as "the node at 10.0.0.2:8001".

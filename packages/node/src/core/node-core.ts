@@ -54,6 +54,7 @@ import type { NodeParts } from "./requests/node-parts.js";
 import { OWNER_PROOF, ownerProof } from "./requests/owners.js";
 import { reads } from "./requests/reads.js";
 import type { Checkpoints } from "./state/checkpoints.js";
+import type { Housekeeping } from "./state/housekeeping.js";
 import { Machine } from "./state/machine.js";
 import { nodeInfos, serviceInfo } from "./state/tables.js";
 
@@ -195,6 +196,11 @@ export class NodeCore {
   /** @internal The host lets it work after each turn. Undefined without a page file. */
   get checkpoints(): Checkpoints | undefined {
     return this.#log.state.checkpoints;
+  }
+
+  /** @internal It paces the host's work in the background too. */
+  get housekeeping(): Housekeeping {
+    return this.#log.state.housekeeping;
   }
 
   /** Entries of the log that no `append` output has named yet, for tests. */

@@ -311,7 +311,7 @@ export class LocalNode implements RunningNode {
   async #scrubIndexes({ isAtCheckpoint, start }: Beginning, host: NodeHost): Promise<void> {
     if (isAtCheckpoint !== true || start.type !== "resume") return;
     const { scrubIndexes } = await import("./directory/scrub-indexes.js");
-    const map = await scrubIndexes(start.replay.state.store, host.stopping, this.#clock).catch((error: unknown) =>
+    const map = await scrubIndexes(start.replay.state, host.stopping, this.#clock).catch((error: unknown) =>
       host.stopping.aborted ? undefined : unlessLostPage(error),
     );
     if (map === undefined || host.stopping.aborted || this.#site.signal.aborted) return;

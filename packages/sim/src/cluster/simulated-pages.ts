@@ -69,9 +69,10 @@ export class SimulatedPages implements PageStorage {
     return true;
   }
 
-  discardFrom(position: number): void {
+  discardFrom(position: number): boolean {
     for (const sectors of [this.#durable, this.#unsynced])
       for (const sector of sectors.keys()) if (sector * SECTOR_BYTES >= position) sectors.delete(sector);
+    return false;
   }
 
   /** No fault damages this file, so the error that follows ends the run. */

@@ -30,6 +30,7 @@ import { SealingPolicy } from "./sealing-policy.js";
 import { SigningPolicy } from "./signing-policy.js";
 import { Snapshots } from "./snapshots.js";
 import { OwnStanding } from "./standing.js";
+import { WriteTimer } from "./write-timer.js";
 
 export class ReplicatedLog {
   readonly replica: Replica<LogEntry>;
@@ -48,6 +49,7 @@ export class ReplicatedLog {
   readonly #changes: LogChanges;
   readonly #services: KnownServices;
   readonly #certificate: OwnCertificate;
+  readonly #timer: WriteTimer;
   readonly #handOver = new HandOver();
   /** Nodes that take part, but are not in the configuration. */
   #learners: readonly NodeId[] = [];
@@ -64,6 +66,7 @@ export class ReplicatedLog {
     this.state = "replay" in start ? start.replay.state : new LogState(config);
     this.#signing = new SigningPolicy(config.signing);
     this.#sealing = new SealingPolicy(config, this.state.store, this.#outputs);
+    this.#timer = new WriteTimer(this.state.housekeeping, this.#machine);
     this.#services = new KnownServices(config);
     this.#certificate = new OwnCertificate(config, this.#services, this.#outputs);
     const begunFrom = "replay" in start ? start.replay.snapshotSeqno : undefined;
@@ -177,6 +180,7 @@ export class ReplicatedLog {
     const { writeSet, commitment, sealing } = this.state.stamped(view, changes, time, this.#sealing.next(changes));
     const entry = this.state.ledger.append({ view, writeSet, flags, claimsDigest, commitment, sealing });
     this.#signing.handleEntry(configurationIn(writeSet) !== undefined, nowMs, changesIn(writeSet));
+    this.#timer.handleEntry(writeSet, nowMs);
     this.#replicate(entry, writeSet, nowMs);
     return { view: entry.view, seqno: entry.seqno };
   }
@@ -214,6 +218,7 @@ export class ReplicatedLog {
   }
 
   handlePersisted(token: number, nowMs: number): void {
+    this.#timer.handlePersisted(token, nowMs);
     this.#give({ type: "persisted", token }, nowMs);
   }
 
@@ -347,7 +352,9 @@ export class ReplicatedLog {
    */
   #take({ decoded }: LogEntry, from: NodeId): boolean {
     this.#drain(this.#inputMs); // the ledger must first follow the replica's earlier decisions
-    return decoded !== undefined && this.#changes.handleReplicated(decoded, from);
+    if (decoded === undefined || !this.#changes.handleReplicated(decoded, from)) return false;
+    if (!decoded.isSignature) this.#timer.handleEntry(decoded.writeSet, this.#inputMs);
+    return true;
   }
 
   #isInMemory(at: Seqno): boolean {
@@ -426,6 +433,7 @@ export class ReplicatedLog {
    */
   #persist(token: number, hasChanged: boolean): void {
     const { hardState, commitSeqno, configurations } = this.replica;
+    this.#timer.handlePersist(token);
     if (!hasChanged && configurations.length <= 1) this.#outputs.push({ type: "persist", token });
     // A gap that has ended is named too, so that a host may merge this into what it has stored.
     else this.#outputs.push({ type: "persist", token, hardState: { ...hardState, gap: hardState.gap, commitSeqno } });

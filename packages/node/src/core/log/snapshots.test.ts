@@ -7,8 +7,9 @@ import { concatBytes, type Seqno, seqno, utf8, view, type WriteSet } from "@seal
 import { expect, it } from "vitest";
 import { outputsOf } from "../../../test/outputs-of.js";
 import { OutputQueue } from "../../base/outputs.js";
+import { Housekeeping } from "../state/housekeeping.js";
 import type { LogEvent, SnapshotOutput } from "./log-output.js";
-import { QUICK_STEPS, SNAPSHOT_STEP_MS, Snapshots } from "./snapshots.js";
+import { Snapshots } from "./snapshots.js";
 
 const V2 = view(2);
 const secrets = new LedgerSecrets([{ from: seqno(1), key: suite.randomBytes(32) }]);
@@ -21,7 +22,12 @@ class World {
   readonly store = new Store();
   readonly queue = new OutputQueue<SnapshotOutput | LogEvent>(true);
   readonly listeners = { outputs: this.queue, tell: (event: LogEvent) => this.queue.push(event) };
-  readonly state = { store: this.store, isWorthSnapshot: true, bytesSinceSnapshot: 0 };
+  readonly state = {
+    store: this.store,
+    isWorthSnapshot: true,
+    bytesSinceSnapshot: 0,
+    housekeeping: new Housekeeping(),
+  };
   readonly snapshots = new Snapshots(this.state, this.listeners, 8);
   /** What the host has stored, by the seqno of the snapshot. */
   readonly files = new Map<number, Uint8Array>();
@@ -127,18 +133,20 @@ it("a snapshot is stored piece by piece, and proven when its evidence is committ
   expect(world.snapshots.isDue(seqno(100))).toBe(true);
 });
 
-it("a large snapshot leaves time between its steps, however many turns there are", () => {
+it("a large snapshot rests between its steps while requests wait, and ends all the same", () => {
   const world = new World();
   const value = new Uint8Array(64 * 1024);
-  const writes = Array.from({ length: QUICK_STEPS }, (_, key) => [Uint8Array.of(key), value] as const);
+  const writes = Array.from({ length: 64 }, (_, key) => [Uint8Array.of(key), value] as const);
   world.append([{ name: "large", writes, removes: [] }]);
   while (world.store.lastSeqno < 8) world.append();
+  world.state.housekeeping.handleWait(1_000, world.nowMs);
   world.commit(8);
   for (let turn = 0; turn < 1_000; turn++) world.turns();
   expect(world.snapshots.wantsEvidence).toBeUndefined();
   while (world.snapshots.wantsEvidence === undefined) {
-    world.nowMs += SNAPSHOT_STEP_MS;
-    expect(world.snapshots.dueMs).toBe(world.nowMs);
+    expect(world.snapshots.dueMs - world.nowMs).toSatisfy((restMs) => restMs >= 5 && restMs <= 30);
+    world.nowMs = world.snapshots.dueMs;
+    world.state.housekeeping.handleWait(1_000, world.nowMs);
     world.turns();
   }
   expect(suite.sha256(world.files.get(8) ?? new Uint8Array())).toEqual(world.snapshots.wantsEvidence.digest);

@@ -39,25 +39,20 @@ type Phase =
 
 const IDLE: Phase = { type: "idle" };
 
-/**
- * The time from one step of a snapshot to the next, at least. A step takes about 1 ms. All nodes
- * encode at the same time, and a write needs several turns on each. With a step in every turn, each
- * write would wait for many steps. A longer time costs memory (docs/spec/ledger.md §10.4).
- */
-export const SNAPSHOT_STEP_MS = 4;
-/** So many first steps do not wait. They are enough for a state of about 1 MB. */
-export const QUICK_STEPS = 64;
+/** A step takes about this long. */
+const STEP_MS = 1;
 
 /** This many bytes of ledger count as much as an entry, because one entry can hold many writes. */
 export const BYTES_PER_ENTRY = 4_096;
 /**
  * A program that opens a large folder for a few writes would begin a snapshot each time, and never
- * finish it. So a node with such a state ends no chunk for a snapshot in its first entries.
+ * finish it. So a node with such a state ends no chunk for a snapshot in its first entries. A
+ * smaller state takes few steps, which have no rests between them.
  */
 const LARGE_STATE_BYTES = 1024 * 1024;
 const FIRST_ENTRIES = 64;
 
-type State = Pick<LogState, "store" | "isWorthSnapshot" | "bytesSinceSnapshot">;
+type State = Pick<LogState, "store" | "isWorthSnapshot" | "bytesSinceSnapshot" | "housekeeping">;
 
 /** An uncommitted signature that ends a chunk. */
 interface ChunkEnd {
@@ -73,8 +68,7 @@ export class Snapshots {
   readonly #every: number;
   readonly #listeners: LogListeners;
   #phase: Phase = IDLE;
-  /** The steps of the current snapshot so far, and when the next one may begin. */
-  #stepCount = 0;
+  #isLarge = false;
   #nextStepMs = 0;
   /** Whether the host is writing a piece. */
   #isStoring = false;
@@ -180,7 +174,7 @@ export class Snapshots {
     this.#isStoring = false;
     this.#isLost = false;
     this.#isUrgent = false;
-    this.#stepCount = 0;
+    this.#isLarge = this.#state.store.latestBytes > LARGE_STATE_BYTES;
     this.#phase = { type: "encoding", seqno: at, steps };
     this.#step();
   }
@@ -188,7 +182,8 @@ export class Snapshots {
   /** Does the work of one turn. @param committed - The commit seqno. */
   handleTurn(committed: Seqno, nowMs: number): void {
     if (this.dueMs <= nowMs) {
-      this.#nextStepMs = ++this.#stepCount < QUICK_STEPS ? 0 : nowMs + SNAPSHOT_STEP_MS;
+      if (this.#isLarge)
+        this.#nextStepMs = nowMs + Math.ceil(this.#state.housekeeping.restMs("snapshot", STEP_MS, nowMs));
       this.#step();
     }
     if (this.#phase.type === "encoded") this.#lookForEvidence(this.#phase);

@@ -76,7 +76,11 @@ export class Intake {
       bytes,
       arrivedMs: nowMs,
       isHeld,
-      begin: (atMs) => begin(request, lane, atMs),
+      begin: (atMs) => {
+        // A monitor asks all day, and must not slow the housekeeping of an idle service.
+        if (!isAboutService) this.#parts.log.state.housekeeping.handleWait(atMs - nowMs, atMs);
+        begin(request, lane, atMs);
+      },
       refuse: (answer) => refuse(request, answer),
     });
   }

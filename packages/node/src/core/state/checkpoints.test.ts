@@ -4,6 +4,7 @@ import { PageFile } from "@sealane/kv/internal";
 import { seqno, utf8, view } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { Checkpoints } from "./checkpoints.js";
+import { Housekeeping } from "./housekeeping.js";
 
 const MIB = 1024 * 1024;
 
@@ -16,7 +17,7 @@ function run({ cacheBytes = 1024 * MIB, keys, valueBytes, everyMs, forMs }) {
     return true;
   }
   const store = new Store([], new PageFile({ cacheBytes, key, randomBytes, write, discardFrom() {} }));
-  const checkpoints = new Checkpoints(store, store.paged, () => new Uint8Array());
+  const checkpoints = new Checkpoints(store, store.paged, new Housekeeping(), () => new Uint8Array());
   const syncedMs = new Map();
   function turn(nowMs) {
     const wanted = checkpoints.handleTurn(nowMs);

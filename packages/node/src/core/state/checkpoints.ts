@@ -13,6 +13,7 @@ import type { CacheState, CheckpointSteps } from "@sealane/kv/internal";
 import { LedgerError } from "@sealane/ledger";
 import { type Seqno, seqno, type WriteSet } from "@sealane/wire";
 import { unlessThrown } from "../../base/errors.js";
+import type { Housekeeping } from "./housekeeping.js";
 
 const SIGNATURE_WORK = 8;
 const BYTES_PER_WORK = 2_048;
@@ -40,14 +41,20 @@ const FULL_CACHE_BYTES = 8 * 1024 * 1024;
 
 const IDLE_MS = 1_000;
 const RETRY_MS = 10_000;
-/** A turn takes one step, and one more for so many pages that its writes have replaced. */
-const PAGES_PER_STEP = 16;
-const TURN_STEPS_MAX = 24;
+/** A step takes about this long. */
+const STEP_MS = 1;
+/** A start after a crash replays what was written meanwhile, so one rest and all have a bound. */
+const REST_MS_MAX = 40;
+const RESTS_MS_MAX = 30_000;
+/** A long turn is followed by the steps that were due meanwhile, but by no more than these. */
+const TURN_STEPS_MAX = 8;
 
 interface Running {
   readonly seqno: Seqno;
   readonly steps: CheckpointSteps;
   readonly work: number;
+  readonly restMsMax: number;
+  restsUntilMs: number;
   /** Undefined while the host syncs. */
   next: { readonly isSynced?: boolean } | undefined;
 }
@@ -55,6 +62,7 @@ interface Running {
 export class Checkpoints {
   readonly #store: Store;
   readonly #paged: NonNullable<Store["paged"]>;
+  readonly #housekeeping: Housekeeping;
   readonly #carriedAt: (at: Seqno) => Uint8Array;
   readonly #scale: number;
   #running: Running | undefined;
@@ -62,20 +70,26 @@ export class Checkpoints {
   #last: Seqno;
   /** The work of the entries since the last checkpoint began. */
   #work: number;
-  #seen = { work: 0, pages: 0, atMs: 0 };
+  #seen = { work: 0, atMs: 0 };
   #notBeforeMs = 0;
   /** When the last checkpoint began, or else the first turn. */
   #beganMs: number | undefined;
 
   /** @param carriedAt - Returns what the checkpoint at the last committed entry carries. */
-  constructor(store: Store, paged: NonNullable<Store["paged"]>, carriedAt: (at: Seqno) => Uint8Array) {
+  constructor(
+    store: Store,
+    paged: NonNullable<Store["paged"]>,
+    housekeeping: Housekeeping,
+    carriedAt: (at: Seqno) => Uint8Array,
+  ) {
     this.#store = store;
     this.#paged = paged;
+    this.#housekeeping = housekeeping;
     this.#carriedAt = carriedAt;
     this.#scale = Math.min(1, paged.cache.bytesMax / FULL_CACHE_BYTES);
     this.#work = paged.hasCheckpoint ? 0 : store.latestBytes / SNAPSHOT_BYTES_PER_WORK;
     // A start compares the entry of its checkpoint, and the ledger may lack that of a snapshot.
-    this.#last = paged.hasNewIndexes ? seqno(0) : store.committedSeqno;
+    this.#last = paged.hasNewTrees ? seqno(0) : store.committedSeqno;
   }
 
   get cache(): CacheState {
@@ -84,9 +98,9 @@ export class Checkpoints {
 
   /** Whether a checkpoint would save a start more time than it takes. */
   get isWorthwhile(): boolean {
-    const { hasCheckpoint, hasNewIndexes, replacedPages } = this.#paged;
+    const { hasCheckpoint, hasNewTrees, replacedPages } = this.#paged;
     const least = this.#scale * (hasCheckpoint ? WORTHWHILE_WORK : FIRST_WORK);
-    return this.#hasNews && (hasNewIndexes || this.#work + PAGE_WORK * replacedPages >= least);
+    return this.#hasNews && (hasNewTrees || this.#work + PAGE_WORK * replacedPages >= least);
   }
 
   /** Whether even a busy node should write one, unless the last one is too recent. */
@@ -99,7 +113,8 @@ export class Checkpoints {
 
   /** When `handleTurn` has something to do, even if nothing else happens. */
   get dueMs(): number {
-    if (this.#running !== undefined) return this.#running.next === undefined ? Number.POSITIVE_INFINITY : 0;
+    const running = this.#running;
+    if (running !== undefined) return running.next === undefined ? Number.POSITIVE_INFINITY : running.restsUntilMs;
     return this.isWorthwhile ? Math.max(this.#notBeforeMs, this.#seen.atMs + IDLE_MS) : Number.POSITIVE_INFINITY;
   }
 
@@ -112,14 +127,17 @@ export class Checkpoints {
 
   /** @returns a seqno if the host must sync now. */
   handleTurn(nowMs: number): Seqno | undefined {
-    const pages = this.#paged.replacedPages;
-    const steps = 1 + Math.min(TURN_STEPS_MAX, Math.max(0, pages - this.#seen.pages) / PAGES_PER_STEP);
-    if (this.#work !== this.#seen.work) this.#seen = { work: this.#work, pages, atMs: nowMs };
+    if (this.#work !== this.#seen.work) this.#seen = { work: this.#work, atMs: nowMs };
     this.#beganMs ??= nowMs;
     const mayBegin = this.#running === undefined && nowMs >= this.#notBeforeMs;
     if (mayBegin && (this.dueMs <= nowMs || (nowMs >= this.#beganMs + this.#spacingMs && this.isDue)))
       this.#begin(nowMs);
-    return this.#step(steps, nowMs);
+    const running = this.#running;
+    if (running?.next === undefined || nowMs < running.restsUntilMs) return undefined;
+    const restMs = Math.min(running.restMsMax, this.#housekeeping.restMs("checkpoint", STEP_MS, nowMs));
+    const owed = Math.floor((nowMs - running.restsUntilMs) / running.restMsMax);
+    running.restsUntilMs = nowMs + Math.ceil(restMs);
+    return this.#step(Math.min(TURN_STEPS_MAX, 1 + owed), nowMs);
   }
 
   /**
@@ -154,7 +172,9 @@ export class Checkpoints {
       this.#notBeforeMs = nowMs + RETRY_MS;
       return;
     }
-    this.#running = { seqno: at, steps: this.#paged.checkpoint(at, carried), work: this.#work, next: {} };
+    const restMsMax = Math.min(REST_MS_MAX, RESTS_MS_MAX / (1 + this.#paged.checkpointSteps));
+    const steps = this.#paged.checkpoint(at, carried);
+    this.#running = { seqno: at, steps, work: this.#work, restMsMax, restsUntilMs: nowMs, next: {} };
     this.#work = 0;
     this.#beganMs = nowMs;
   }

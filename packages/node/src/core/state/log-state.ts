@@ -15,6 +15,7 @@ import { SINGLE, serviceFormats } from "../../base/tables.js";
 import { encodeCarried } from "./carried.js";
 import { Checkpoints } from "./checkpoints.js";
 import { assertKnown, type Release, THIS_RELEASE } from "./formats.js";
+import { Housekeeping } from "./housekeeping.js";
 import { type EncryptionKey, KnownSecrets } from "./known-secrets.js";
 import { SnapshotSpacing } from "./snapshot-spacing.js";
 import type { StartSnapshot } from "./snapshot-state.js";
@@ -59,6 +60,8 @@ export class LogState {
   /** @internal Undefined without a page file. */
   readonly checkpoints: Checkpoints | undefined;
   /** @internal */
+  readonly housekeeping = new Housekeeping();
+  /** @internal */
   readonly suite: CryptoSuite;
   readonly #release: Release;
   readonly #spacing: SnapshotSpacing;
@@ -93,7 +96,7 @@ export class LogState {
       ...(snapshot === undefined ? {} : { base: snapshot.base }),
     });
     const { paged } = this.store;
-    this.checkpoints = paged && new Checkpoints(this.store, paged, (at) => this.#carriedAt(at));
+    this.checkpoints = paged && new Checkpoints(this.store, paged, this.housekeeping, (at) => this.#carriedAt(at));
   }
 
   /** Whether the ledger has grown enough since the last snapshot to be worth another one. */

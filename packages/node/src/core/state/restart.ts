@@ -4,7 +4,7 @@
  * before `finish` returns.
  */
 import { Store } from "@sealane/kv";
-import type { Checkpoint, IndexWork } from "@sealane/kv/internal";
+import type { Checkpoint, StartWork } from "@sealane/kv/internal";
 import { decodeEntry, LedgerError, LedgerSecrets } from "@sealane/ledger";
 import { type LedgerEnd, mayLackEntries } from "@sealane/ledger/internal";
 import { equalBytes, type NodeId, seqno, view } from "@sealane/wire";
@@ -27,7 +27,7 @@ export interface StoredSnapshot {
   readonly seqno: number;
 }
 
-type CheckpointStart = Generator<IndexWork, string | undefined, undefined>;
+type CheckpointStart = Generator<StartWork, string | undefined, undefined>;
 
 /** What the disk of a node has. */
 export interface StoredNode<Snapshot extends StoredSnapshot> {
@@ -110,7 +110,7 @@ export class Restart<Snapshot extends StoredSnapshot> {
     if (entry?.signature === undefined || !equalBytes(entry.leaf, carried.leaf))
       return `the ledger does not have the entry ${at} that it was made from`;
     const store = new Store(app?.indexedMaps, pages, checkpoint);
-    yield* store.paged?.adoptIndexes() ?? [];
+    yield* store.paged?.adopt() ?? [];
     const { leaf, viewHistory } = carried;
     const base = { seqno: at, view: entry.view, tree: entry.signature.tree, leaf, viewHistory, bytes: carried.bytes };
     this.#replay = unlessThrown(LedgerError, () => new Replay(this.#keys, this.#hardState, { base, store, carried }));

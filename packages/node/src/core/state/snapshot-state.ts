@@ -38,12 +38,23 @@ export class SnapshotState {
   };
 
   /**
+   * @internal Does most of the work of `end`, and yields the part that is done at each pause.
+   * @throws LedgerError `bad-snapshot`.
+   */
+  *steps(): Generator<number, void, undefined> {
+    const steps = this.#installation?.steps?.();
+    const next = () => refusing(() => steps?.next());
+    for (let step = next(); step?.done === false; step = next()) yield step.value;
+  }
+
+  /**
    * Call this when the snapshot is verified.
-   * @throws LedgerError `bad-snapshot` when the snapshot has no map.
+   * @throws LedgerError `bad-snapshot` when the snapshot has no map, or a key twice.
    */
   end(base: LedgerBase): StartSnapshot {
-    if (this.#installation === undefined) throw new LedgerError("bad-snapshot", "the snapshot has no state");
-    this.#installation.end();
+    const installation = this.#installation;
+    if (installation === undefined) throw new LedgerError("bad-snapshot", "the snapshot has no state");
+    refusing(() => installation.end());
     return { base, store: this.#store };
   }
 

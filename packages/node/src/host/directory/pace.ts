@@ -1,11 +1,10 @@
-/** Slows work in the background down, so that a node hardly notices it. */
+/** Lets the scrub rest between its steps for as long as the core's `Housekeeping` says. */
 import { errorCode } from "@sealane/wire";
-import { type Clock, pause, systemClock } from "../shared/clock.js";
+import type { Housekeeping } from "../../core/state/housekeeping.js";
+import { type Clock, pause } from "../shared/clock.js";
 
 /** A node that starts has more urgent work, and a short program has ended by then. */
 const FIRST_PAUSE_MS = 1_000;
-/** Each pause is this many times as long as the work before it. */
-const PAUSE_FACTOR = 30;
 /** A read waits for a file descriptor for about a minute. */
 const ATTEMPTS_MAX = 60;
 
@@ -13,11 +12,12 @@ const ATTEMPTS_MAX = 60;
 export type Paced = <T>(read: () => Promise<T>) => Promise<T>;
 
 /** Its pauses keep no process alive, and throw after an abort. */
-export function pacer(signal: AbortSignal, clock: Clock = systemClock): Paced {
+export function pacer(housekeeping: Housekeeping, signal: AbortSignal, clock: Clock): Paced {
   let resumedMs: number | undefined;
   return async (read) => {
     for (let attempt = 1; ; attempt++) {
-      const pauseMs = resumedMs === undefined ? FIRST_PAUSE_MS : PAUSE_FACTOR * (clock.fineMs() - resumedMs);
+      const workedMs = resumedMs === undefined ? FIRST_PAUSE_MS : clock.fineMs() - resumedMs;
+      const pauseMs = housekeeping.restMs("scrub", workedMs, clock.nowMs());
       await pause(clock, Math.min(pauseMs, FIRST_PAUSE_MS), signal, false);
       try {
         const result = await read();

@@ -122,20 +122,22 @@ export class NodePages implements PageStorage {
     }
   }
 
-  discardFrom(position: number): void {
+  discardFrom(position: number): boolean {
     if (position === 0) {
       this.#isDiscarded = true;
       this.lost = undefined;
     } else if (this.#descriptor !== undefined && !this.#isTaken) {
       try {
         const { size } = this.#fs.fstatSync(this.#descriptor);
-        if (size < 1.25 * position + GROWTH_BYTES) return;
+        if (size < 1.25 * position + GROWTH_BYTES) return false;
         this.#allowedBytes = Math.max(position, size - SHRINK_BYTES_MAX);
         this.#fs.ftruncateSync(this.#descriptor, this.#allowedBytes);
+        return true;
       } catch (cause) {
         this.#problems.failed(`shorten ${PAGES_FILE}`, cause);
       }
     }
+    return false;
   }
 
   handleLoss(why: string): void {

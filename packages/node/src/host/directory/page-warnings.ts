@@ -9,7 +9,9 @@ import { READ_END } from "./read-back.js";
 export function pageWarnings(folder: string): (event: NodeEvent) => void {
   const warn = (text: string): void => process.emitWarning(safeText(`The ledger in ${folder} ${text}`), "Sealane");
   return (event) => {
-    if (event.type === "rebuilding") {
+    if (event.type === "rebuilding" && event.percent !== undefined) {
+      warn(`is ${event.percent} % through ${event.stage === undefined ? "that work" : `its ${event.stage}`}`);
+    } else if (event.type === "rebuilding") {
       const what = event.map === undefined ? `builds ${PAGES_FILE}` : `reads all of "${event.map}" for its indexes`;
       warn(`${what}, because ${event.why}. A large ledger takes minutes`);
     } else if (event.type === "repaired") {

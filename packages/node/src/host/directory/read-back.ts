@@ -4,29 +4,28 @@
  */
 
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
-import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
 import { type FoundLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { scanLedger } from "@sealane/ledger/files/internal";
 import { isRefusal, mayLackEntries } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
-import { errorCode, errorMessage, hex, seqno } from "@sealane/wire";
-import type { App } from "../../app/app.js";
+import { errorCode, errorMessage, seqno } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
 import { lossText } from "../../core/state/loss.js";
 import { type HardState, REPAIR_ADVICE, Replay, type ReplayKeys } from "../../core/state/replay.js";
 import { NOTHING_YET, Restart } from "../../core/state/restart.js";
-import { SnapshotState, type StartSnapshot } from "../../core/state/snapshot-state.js";
 import { nextTurn } from "../shared/clock.js";
 import { asNodeError, NodeError } from "../shared/errors.js";
-import { type NodeKeys, type ReadingKeys, snapshotKeysOf } from "../shared/keyring.js";
+import type { NodeKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
 import { CheckpointKeeper } from "./checkpoint-keeper.js";
 import type { DataDir } from "./data-dir.js";
 import { type Lack, LackError } from "./lack.js";
+import { checkpointIn, contentOf, type Loader, startAt } from "./load-state.js";
 import { lacksDescriptors } from "./pace.js";
 import type { NodePages } from "./page-storage.js";
 import { PieceDigests } from "./piece-digests.js";
+import { progressOf } from "./progress.js";
 import { diskWith } from "./room.js";
 import type { KnownSnapshot } from "./snapshot-store.js";
 
@@ -36,32 +35,16 @@ export const READ_END = "read its last entries";
 const VIEWS_AHEAD_MAX = 1_000_000;
 /** A node says that it builds its page file if it reads a snapshot of this size. */
 const TOLD_SNAPSHOT_BYTES = 1024 * 1024;
-/** A node says that it works on its indexes when that has taken this long. */
-const TOLD_INDEX_MS = 1_000;
-const INDEX_REASONS = {
-  compare: "they use a schema or other code, and have no `version` that would spare each start this check",
-  derive: "they are not stored yet, or they or the map have changed",
-  stale: "they have changed but their `version` has not, so searches may have missed entries",
-};
 /** These maps say whether a node can start from a state. */
 const OF_THE_SERVICE = /^public:(ccf|sealane)\./;
 
 /** The owner of the directory. */
-export interface Owner {
-  readonly suite: CryptoSuite;
-  readonly app: App;
+export interface Owner extends Loader {
   readonly keys: Pick<NodeKeys, "id" | "encryption">;
-  readonly keyring: ReadingKeys;
   /** Without it, the state stays in memory. */
   readonly pages?: NodePages | undefined;
-  /** The stored indexes of this map are known to be wrong. */
-  readonly staleMap?: string | undefined;
   /** Whether the node came to its service by a join. */
   readonly hasJoined?: boolean;
-  /** Ends a long start. */
-  readonly signal?: AbortSignal | undefined;
-  /** If given, only a snapshot with one of these digests (hex) is used. */
-  readonly snapshotDigests?: ReadonlySet<string>;
   /** May refuse the entries that were read, before any file is changed. */
   readonly checkReplay?: (replay: Replay) => void;
   /**
@@ -80,7 +63,8 @@ export interface Owner {
  */
 export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
   const { suite, pages, keyring, repairs, hasJoined = false } = owner;
-  const { nowMs } = dataDir.environment.clock;
+  const { clock } = dataDir.environment;
+  const { nowMs } = clock;
   const keys = replayKeysOf(owner);
   const pageFile = pages?.fileFor(keyring.ledgerSecrets);
   const written = (await recordOf(dataDir, owner)) ?? (await hintFor(dataDir, purpose));
@@ -147,13 +131,15 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       untold = undefined;
     };
     if (whyNot !== undefined) tell();
+    const why = untold ?? whyNot ?? "it is new to its service";
     if (!isAtCheckpoint) pages?.discardFrom(0);
     let used: KnownSnapshot | undefined;
     for (const name of isAtCheckpoint ? [] : restart.candidates) {
       // If it cannot be opened, `contentOf` says why.
       if (((await directory.file(name.name).catch(() => undefined))?.size ?? 0) >= TOLD_SNAPSHOT_BYTES) tell();
       const candidate = { name, digests: new PieceDigests() };
-      const content = await contentOf(directory, candidate, owner, pageFile);
+      const loading = { progress: progressOf(dataDir, { why, stage: "snapshot" }), pause: () => nextTurn(clock) };
+      const content = await contentOf(directory, candidate, owner, pageFile, loading);
       used = restart.handleSnapshot(name, content) ? candidate : undefined;
       if (used !== undefined) break;
       skip(name, content instanceof LedgerError ? content.message : "its state does not fit this node");
@@ -172,6 +158,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     needed = { from: start + 1, through: lastSeqno };
     const { checkpoints } = replay.state;
     const keeper = checkpoints && pages && new CheckpointKeeper(checkpoints, pages);
+    const progress = isAtCheckpoint ? undefined : progressOf(dataDir, { why, stage: "replay" });
     for await (const entry of found.entriesFrom(seqno(start + 1))) {
       if (owner.signal?.aborted) await keeper?.finish();
       owner.signal?.throwIfAborted();
@@ -183,6 +170,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
         throw error;
       }
       if (untold !== undefined && checkpoints?.isWorthwhile === true) tell();
+      progress?.((replay.state.ledger.lastSeqno - start) / (lastSeqno - start));
       if (keeper?.isOverdue === true) await keeper.finish();
     }
     const ahead = restart.finish();
@@ -199,7 +187,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     if (replay.hardState !== decoder.hardState) await dataDir.writeHardState(replay.hardState);
     pages?.removeIfDiscarded();
     // A program that is always killed soon after its start would otherwise never get a checkpoint.
-    const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewIndexes === true;
+    const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewTrees === true;
     if (hasBuilt || checkpoints?.isDue === true) await keeper?.finish();
     const snapshots = await dataDir.openSnapshots();
     if (used !== undefined) snapshots.add(used);
@@ -261,7 +249,8 @@ export async function checkStartsFrom(
 ): Promise<void> {
   const named: LedgerFile = { name: name.name, size: file.size, read: (...range) => file.read(...range) };
   const directory = { file: () => Promise.resolve(named) };
-  const content = await contentOf(directory, { name, digests: new PieceDigests() }, owner, undefined, OF_THE_SERVICE);
+  const snapshot = { name, digests: new PieceDigests() };
+  const content = await contentOf(directory, snapshot, owner, undefined, { wanted: OF_THE_SERVICE });
   if (content instanceof LedgerError) throw content;
   new Replay(replayKeysOf(owner), NOTHING_YET, content);
 }
@@ -269,43 +258,6 @@ export async function checkStartsFrom(
 /** It loads the verifier only now, because an intact ledger starts without that. */
 async function requireOwnSecrets(dataDir: DataDir, suite: CryptoSuite, found: FoundLedger, closed: Uint8Array) {
   await (await import("./own-secrets.js")).checkOwnSecrets(dataDir, suite, found, closed);
-}
-
-/** @returns undefined if the file has no checkpoint, and a reason if it cannot be used. */
-function checkpointIn(file: PageFile): Checkpoint | string | undefined {
-  try {
-    return readCheckpoint(file);
-  } catch (error) {
-    if (error instanceof LostPageError) return error.message;
-    throw error;
-  }
-}
-
-/** @returns why the node cannot start at this checkpoint. */
-async function startAt(
-  checkpoint: Checkpoint,
-  restart: Restart<SnapshotName>,
-  entry: Uint8Array | undefined,
-  { signal, staleMap }: Owner,
-  { observer, environment: { clock } }: DataDir,
-): Promise<string | undefined> {
-  const { nowMs } = clock;
-  const indexes = checkpoint.indexes.filter(({ map }) => map !== staleMap);
-  const steps = restart.handleCheckpoint({ ...checkpoint, indexes }, entry);
-  const told = new Set<string>();
-  function tell({ map, type }: IndexWork): void {
-    if (told.has(`${type} ${map}`) || told.has(`stale ${map}`)) return;
-    told.add(`${type} ${map}`);
-    observer?.({ type: "rebuilding", map, why: INDEX_REASONS[type], atMs: nowMs() });
-  }
-  if (staleMap !== undefined) tell({ map: staleMap, type: "stale" });
-  const beganMs = nowMs();
-  for (let step = steps.next(); ; step = steps.next()) {
-    if (step.done === true) return step.value;
-    if (step.value.type === "stale" || nowMs() - beganMs >= TOLD_INDEX_MS) tell(step.value);
-    await nextTurn(clock);
-    signal?.throwIfAborted();
-  }
 }
 
 function replayKeysOf({ suite, app, keys: { id, encryption }, keyring }: Owner): ReplayKeys {
@@ -328,37 +280,4 @@ function checkView({ hardState: { view }, state: { ledger } }: Replay): void {
   if (view - ledger.lastView <= VIEWS_AHEAD_MAX) return;
   const what = `state.json names the view ${view}, but the ledger ends in the view ${ledger.lastView}`;
   throw new NodeError("fault", `${what}. Remove that file, and recover the service again.`);
-}
-
-/**
- * @param wanted - The state gets only the maps with such names.
- * @returns the state in a snapshot, or why it does not verify.
- */
-async function contentOf(
-  directory: Pick<SnapshotDirectory, "file">,
-  { name, digests }: KnownSnapshot,
-  { suite, app, keyring, snapshotDigests, signal }: Owner,
-  pages: PageFile | undefined,
-  wanted = /^/,
-): Promise<StartSnapshot | LedgerError> {
-  const state = new SnapshotState(app.indexedMaps, pages);
-  const { verifySnapshotFile } = await import("./verifiers.js");
-  try {
-    const file = await directory.file(name.name);
-    const read: LedgerFile["read"] = (...range) => {
-      signal?.throwIfAborted();
-      return file.read(...range);
-    };
-    const { base, snapshot } = await verifySnapshotFile(name, digests.recording({ size: file.size, read }), {
-      suite,
-      ...snapshotKeysOf(keyring),
-      take: (map, start) => (wanted.test(map.name) ? state.take(map, start) : undefined),
-    });
-    if (snapshotDigests?.has(hex(snapshot.digest)) === false)
-      return new LedgerError("bad-snapshot", "the ledger that the members were shown does not record it");
-    return state.end(base);
-  } catch (error) {
-    if (error instanceof LedgerError) return error;
-    throw error;
-  }
 }

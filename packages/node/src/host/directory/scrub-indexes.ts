@@ -1,5 +1,5 @@
 /** A start takes only samples of an index that has a version. This checks the rest. */
-import type { Store } from "@sealane/kv";
+import type { LogState } from "../../core/state/log-state.js";
 import type { Clock } from "../shared/clock.js";
 import { pacer } from "./pace.js";
 
@@ -10,8 +10,12 @@ const INDEX_STEP_MS = 2;
  * @returns a map whose indexes have changed behind their version.
  * @throws LostPageError, or any error after an abort.
  */
-export async function scrubIndexes(store: Store, signal: AbortSignal, clock: Clock): Promise<string | undefined> {
-  const paced = pacer(signal, clock);
+export async function scrubIndexes(
+  { store, housekeeping }: LogState,
+  signal: AbortSignal,
+  clock: Clock,
+): Promise<string | undefined> {
+  const paced = pacer(housekeeping, signal, clock);
   for (const steps = store.paged?.findStaleIndex(store.read("latest")); ; ) {
     await paced(async () => {});
     signal.throwIfAborted(); // Another core may have the page file by now.

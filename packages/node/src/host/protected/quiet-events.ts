@@ -26,7 +26,7 @@ const RULES: Rules = {
   problem: { what: keep, why: "outline" },
   issuer: { issuer: keep, state: keep, problem: "outline" },
   "snapshot-failed": { seqno: keep, problem: keep, message: "outline" },
-  rebuilding: { why: "outline", map: keep },
+  rebuilding: { why: "outline", map: keep, percent: keep, stage: keep },
   repaired: { what: keep, from: keep },
   "skipped-ahead": { from: keep, to: keep },
   "snapshot-skipped": { name: keep, why: "outline" },

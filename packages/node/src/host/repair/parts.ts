@@ -10,7 +10,7 @@ import type { Keyring } from "../shared/keyring.js";
 export type RepairSite = PastSite & { readonly settings: { readonly scrubEveryMs: number } };
 
 export interface RepairedHost {
-  readonly core: Pick<NodeCore, "isCommittedEntry" | "committedLeaf" | "replication" | "vitals">;
+  readonly core: Pick<NodeCore, "housekeeping" | "isCommittedEntry" | "committedLeaf" | "replication" | "vitals">;
   readonly state: NodeState;
   readonly keyring: Keyring;
   readonly stopping: AbortSignal;

@@ -36,7 +36,7 @@ export async function scrub(site: RepairSite, host: RepairedHost, top: () => Pro
   const { clock } = environment;
   const { stopping: signal } = host;
   const chunks = new ChunkCheck(dataDir, (bytes, at) => host.core.isCommittedEntry(bytes, at));
-  const paced = pacer(signal, clock);
+  const paced = pacer(host.core.housekeeping, signal, clock);
   const parts = { others: [], pause: () => paced(async () => {}), onWrong() {} };
   const nowMs = (): number => Math.max(0, Math.floor(clock.timeOfDayMs()));
   /** A pass has one step for each chunk, and one more. */

@@ -6,10 +6,6 @@ import type { Waiting } from "../../feature.js";
 import type { Holdings } from "../../log/holdings.js";
 import type { NodeParts } from "../../requests/node-parts.js";
 
-/** While the service commits, the node rests this many times as long as a chunk has taken. */
-const REST_FACTOR = 9;
-/** The service counts as busy for this long after a commit, in ms. */
-const BUSY_MS = 100;
 /** One slow chunk must not stop the work for long. */
 const REST_MS_MAX = 30_000;
 /** The pause after a failure doubles from the first value to the second, in ms. */
@@ -35,7 +31,6 @@ export class Backfill implements Waiting {
   /** When the open fetch began. */
   #beganMs: number | undefined;
   #restsUntilMs: number | undefined;
-  #committedMs = Number.NEGATIVE_INFINITY;
   /** Since the last success. */
   #failures = 0;
   /** Each failure makes another node the next to ask. */
@@ -48,10 +43,6 @@ export class Backfill implements Waiting {
 
   get waitUntilMs(): number {
     return this.#restsUntilMs ?? Number.POSITIVE_INFINITY;
-  }
-
-  handleCommit(nowMs: number): void {
-    this.#committedMs = nowMs;
   }
 
   handleTurn(nowMs: number): void {
@@ -78,8 +69,8 @@ export class Backfill implements Waiting {
     this.#beganMs = undefined;
     if (hasWorked) {
       this.#failures = 0;
-      const isBusy = this.#committedMs >= beganMs - BUSY_MS;
-      if (isBusy) this.#restsUntilMs = nowMs + Math.min(REST_MS_MAX, REST_FACTOR * (nowMs - beganMs));
+      const restMs = this.#parts.log.state.housekeeping.restMs("fetch", nowMs - beganMs, nowMs);
+      if (restMs > 0) this.#restsUntilMs = nowMs + Math.min(REST_MS_MAX, Math.ceil(restMs));
       return;
     }
     this.#restsUntilMs = nowMs + Math.min(RETRY_MS_MAX, RETRY_MS_MIN * 2 ** this.#failures);

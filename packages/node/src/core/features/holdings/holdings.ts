@@ -102,7 +102,6 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
       },
       "past-fetched": ({ hasWorked }, nowMs) => backfill.handleFetched(hasWorked, nowMs),
       "snapshot-missed": (_, nowMs) => skipAhead.handleMissed(nowMs),
-      commit: (_, nowMs) => backfill.handleCommit(nowMs),
       membership: () => {
         isUrgent = true;
       },
