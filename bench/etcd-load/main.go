@@ -39,8 +39,8 @@ type target struct {
 }
 
 type load struct {
-	Operation                                             string
-	InFlight, Ms, Operations, Keys, ValueBytes, AttemptMs int
+	Operation                                                        string
+	InFlight, Ms, Operations, Keys, ValueBytes, AttemptMs, PerSecond int
 }
 
 var (
@@ -116,8 +116,15 @@ func run(l load) map[string]float64 {
 	}
 	first := time.Now()
 	together(l.InFlight, func(caller int) {
-		for begun.Add(int64(size)) <= int64(l.Operations) || msSince(first) < float64(l.Ms) {
+		for {
+			count := begun.Add(int64(size))
+			if count > int64(l.Operations) && msSince(first) >= float64(l.Ms) {
+				return
+			}
 			start, key := time.Now(), keyOf(rand.Intn(l.Keys))
+			if l.PerSecond > 0 {
+				start = due(first.Add(time.Duration(count) * time.Second / time.Duration(l.PerSecond)))
+			}
 			if l.Operation == "put" {
 				retried(clientv3.OpPut(key, newValue(l.ValueBytes)), l.AttemptMs)
 			} else if l.Operation == "batch" {
@@ -139,6 +146,16 @@ func run(l load) map[string]float64 {
 		"operations": float64(size * len(all)), "ms": ms, "failures": float64(failures.Load()),
 		"p50Ms": at(0.5), "p99Ms": at(0.99), "worstMs": at(1),
 	}
+}
+
+// due waits until an operation may begin, and returns the time from which its latency counts.
+func due(at time.Time) time.Time {
+	early := time.Until(at)
+	if early <= 0 {
+		return at
+	}
+	time.Sleep(early)
+	return time.Now()
 }
 
 // batchOf returns a transaction whose keys differ, and lie far apart.

@@ -17,10 +17,12 @@ import { buildEtcdGenerator } from "./load/etcd-generator.js";
 import { formatSection, type Section } from "./measure/report.js";
 import { type MillionOptions, runMillion } from "./million/index.js";
 import { benchReleases } from "./releases/index.js";
+import { benchLoneAppend } from "./releases/lone-append.js";
+import { benchRebuild } from "./releases/rebuild.js";
 import { benchShortLived } from "./releases/short-lived.js";
 import { etcdVersion } from "./servers/etcd.js";
 import { benchTable, type TableOptions } from "./table/index.js";
-import { BACKLOGS, GROUPS } from "./table/lines.js";
+import { BACKLOGS, GROUPS, STEADY } from "./table/lines.js";
 import { etcdPeer, releasePeer } from "./table/peer.js";
 import { comparisonTable, progressLine } from "./table/report.js";
 
@@ -82,6 +84,17 @@ bench("function", "a new process that appends once, beside an earlier release; f
   .requiredOption("--release <dir>", "a built checkout of the earlier release")
   .action((options: Options & { readonly release: string }) =>
     print(failOnRemarks(one(benchShortLived(options.quick, options.release))), options),
+  );
+bench("append", "lone appends to a folder, beside an earlier release")
+  .requiredOption("--release <dir>", "a built checkout of the earlier release")
+  .action((options: Options & { readonly release: string }) =>
+    print(one(benchLoneAppend(options.quick, options.release)), options),
+  );
+bench("rebuild", "a node that builds its state from a snapshot")
+  .option("--events <n>", "how many events it has (default: a million, or a tenth of that with --quick)", count)
+  .option("--release <dir>", "also measure this built checkout")
+  .action((options: Options & { readonly events?: number; readonly release?: string }) =>
+    print(one(benchRebuild(options.events ?? (options.quick ? 100_000 : 1_000_000), options.release)), options),
   );
 bench("channel", "connect() and listen() beside TCP and TLS")
   .option("--stream", "measure only the streams of 1 MiB messages", false)
@@ -187,7 +200,7 @@ async function print(sections: AsyncIterable<Section>, { quick, json }: Options)
 
 /** Measures the table. Progress goes to stderr. */
 async function compare(options: CompareOptions) {
-  refuseUnknownLines(options.only, [...GROUPS.flatMap(({ lines }) => lines), ...BACKLOGS]);
+  refuseUnknownLines(options.only, [...GROUPS.flatMap(({ lines }) => lines), ...BACKLOGS, STEADY]);
   const etcd = options.etcd ?? "etcd";
   const version = options.release === undefined ? await etcdVersion(etcd) : undefined;
   let peer = options.release === undefined ? undefined : releasePeer(options.release);

@@ -25,6 +25,7 @@ export interface Generator {
   fill(first: number, end: number): Promise<unknown>;
   /** A write ends when it is durable on a majority, and a read is linearizable. */
   run(load: Load): Promise<Timings>;
+  end?(): Promise<void>;
   stop(): Promise<void>;
 }
 

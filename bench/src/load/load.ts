@@ -18,8 +18,8 @@ export interface Load {
   readonly keys: number;
   readonly valueBytes: number;
   /**
-   * Only for Sealane: the operations that begin in a second. One that begins late has waited since
-   * its time, so a pause of the service counts for all of them. By default, there is no limit.
+   * The operations that begin in a second. One that begins late has waited since its time, so a
+   * pause of the service counts for all of them. By default, there is no limit.
    */
   readonly perSecond?: number;
   /** Only for etcd, whose client leaves this to its caller: the deadline of each attempt. */

@@ -9,9 +9,9 @@ import { runNode } from "../embedded/run-node.js";
 import { type Section, verdict } from "../measure/report.js";
 import { Rounds } from "../measure/rounds.js";
 
-const REPOSITORY = fileURLToPath(new URL("../../..", import.meta.url));
+export const REPOSITORY = fileURLToPath(new URL("../../..", import.meta.url));
 /** The files that Node.js loads from the package `sealane`. `pnpm build` makes them. */
-const BUNDLE = "tools/pack/dist/dist/bundle";
+export const BUNDLE = "tools/pack/dist/dist/bundle";
 const FILES = { sealane: "./embedded-index.js", "sealane/client": "./client-index.js" };
 const EARLIER = "earlier release";
 const ENTRY_POINTS = ["sealane", "sealane/client"] as const;

@@ -43,11 +43,12 @@ export interface SealaneOptions {
   readonly relays?: Relays;
   readonly timing?: Pick<NodeOptions, "electionTimeoutMs" | "heartbeatMs">;
   readonly cacheBytes?: number;
+  readonly snapshotEvery?: number;
 }
 
 export async function startSealane(dir: string, options: SealaneOptions = {}): Promise<SealaneServers> {
-  const { curve, release, relays, timing, cacheBytes } = options;
-  const settings = { ...timing, ...(cacheBytes !== undefined && { cacheBytes }) };
+  const { curve, release, relays, timing, ...others } = options;
+  const settings = { ...timing, ...others };
   const nodes: Node[] = [];
   const away = new Set<number>();
   const start = async (index: number, service: NodeOptions["service"]) => {

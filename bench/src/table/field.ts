@@ -29,7 +29,8 @@ export interface FieldOptions {
   /** Undefined measures Sealane alone. */
   readonly peer: Peer | undefined;
   /** Undefined is Sealane's default. */
-  readonly curve: Curve | undefined;
+  readonly curve?: Curve | undefined;
+  readonly snapshotEvery?: number;
 }
 
 export class Field {
@@ -42,16 +43,16 @@ export class Field {
   }
 
   /** Starts new services for `work`, and removes them afterwards. */
-  static with<T>({ peer, curve }: FieldOptions, work: (field: Field) => Promise<T>): Promise<T> {
+  static with<T>({ peer, ...options }: FieldOptions, work: (field: Field) => Promise<T>): Promise<T> {
     return withDirectory(async (dir) => {
-      const field = new Field(await startSealane(join(dir, "sealane"), { curve }));
+      const field = new Field(await startSealane(join(dir, "sealane"), options));
       try {
         field.#contestants.set("Sealane", {
           servers: field.sealane,
           generator: await startGenerator(field.sealane.target),
         });
         if (peer !== undefined) {
-          const servers = await peer.start(join(dir, "peer"), { curve });
+          const servers = await peer.start(join(dir, "peer"), options);
           field.#contestants.set("peer", { servers, generator: await peer.startGenerator(servers.target) });
         }
         return await work(field);
@@ -66,6 +67,12 @@ export class Field {
 
   get names(): readonly ContestantName[] {
     return [...this.#contestants.keys()];
+  }
+
+  contestant(name: ContestantName): Contestant {
+    const contestant = this.#contestants.get(name);
+    if (contestant === undefined) throw new RangeError(`${name} does not take part`);
+    return contestant;
   }
 
   /** Fills every service until it holds so many keys. */
@@ -95,7 +102,7 @@ export class Field {
    * the addresses of all servers. The primary's comes first, as in `run`.
    */
   async runThrough(fault: Fault, name: ContestantName, load: Load): Promise<Pick<LoadResult, "worstMs">> {
-    const contestant = this.#contestant(name);
+    const contestant = this.contestant(name);
     const { servers, generator } = contestant;
     await this.#untilIdle();
     const primary = await servers.primary();
@@ -114,7 +121,7 @@ export class Field {
   }
 
   async #atPrimary(name: ContestantName, load: Load): Promise<Contestant> {
-    const contestant = this.#contestant(name);
+    const contestant = this.contestant(name);
     const { servers, generator } = contestant;
     const primary = await servers.primary();
     if (contestant.connectedTo !== primary) {
@@ -128,11 +135,5 @@ export class Field {
   /** A service that still writes a snapshot would take processor time from the next contestant. */
   async #untilIdle(): Promise<void> {
     await Promise.all([...this.#contestants.values()].map(({ servers }) => untilIdle(servers.pids)));
-  }
-
-  #contestant(name: ContestantName): Contestant {
-    const contestant = this.#contestants.get(name);
-    if (contestant === undefined) throw new RangeError(`${name} does not take part`);
-    return contestant;
   }
 }

@@ -4,9 +4,10 @@ import { Rounds } from "../measure/rounds.js";
 import { profile } from "../servers/profile.js";
 import { measureCatchUp } from "./catch-up.js";
 import { type ContestantName, Field } from "./field.js";
-import { BACKLOGS, GROUPS, type Line, SMALL } from "./lines.js";
+import { BACKLOGS, GROUPS, type Line, SMALL, STEADY } from "./lines.js";
 import type { Peer } from "./peer.js";
 import type { Row } from "./report.js";
+import { measureSteady } from "./steady.js";
 
 /**
  * `warmUp` is a number of writes. They let V8 compile the code of the nodes and of the client.
@@ -33,6 +34,10 @@ export interface TableOptions {
 export async function benchTable(options: TableOptions, tell: (row: Row) => void): Promise<readonly Row[]> {
   const { only = [""], peer, quick } = options;
   const rows: Row[] = [];
+  function add(row: Row): void {
+    rows.push(row);
+    tell(row);
+  }
   const isChosen = ({ name }: { readonly name: string }): boolean => only.some((text) => name.includes(text));
   for (const { curve, lines } of GROUPS) {
     const chosen = lines.filter(isChosen);
@@ -41,19 +46,12 @@ export async function benchTable(options: TableOptions, tell: (row: Row) => void
       await field.fill(SMALL.keys);
       const operations = chosen[0]?.isLukewarm ? 1 : (quick ? QUICK : FULL).warmUp;
       await field.warmUp({ ...SMALL, inFlight: 64, ms: 0, operations });
-      for (const line of chosen) {
-        const row = await measure(field, line, options);
-        rows.push(row);
-        tell(row);
-      }
+      for (const line of chosen) add(await measure(field, line, options));
     });
   }
-  for (const backlog of BACKLOGS.filter(isChosen)) {
-    for (const row of await measureCatchUp(backlog, (quick ? QUICK : FULL).returns, peer)) {
-      rows.push(row);
-      tell(row);
-    }
-  }
+  for (const backlog of BACKLOGS.filter(isChosen))
+    (await measureCatchUp(backlog, (quick ? QUICK : FULL).returns, peer)).forEach(add);
+  if (isChosen(STEADY)) (await measureSteady(quick, peer)).forEach(add);
   return rows;
 }
 

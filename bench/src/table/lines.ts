@@ -64,6 +64,9 @@ export const BACKLOGS: readonly Backlog[] = [
   { name: "catch up, 10 KiB values", writes: 5_120, valueBytes: 10 * 1024 },
 ];
 
+/** The names of its lines begin with `name`. */
+export const STEADY = { name: "a million keys, 500 writes a second", keys: 1_000_000, perSecond: 500 } as const;
+
 function latency(name: string): Line {
   return { name, metric: "p50Ms", unit: "ms", load: { ...SMALL, inFlight: 1 } };
 }

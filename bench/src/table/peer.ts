@@ -8,7 +8,7 @@ import type { Servers, Target } from "../servers/servers.js";
 export interface Peer {
   readonly name: string;
   /** Only the lines in which a backup catches up have relays. */
-  start(dir: string, options: Pick<SealaneOptions, "curve" | "relays">): Promise<Servers>;
+  start(dir: string, options: Pick<SealaneOptions, "curve" | "relays" | "snapshotEvery">): Promise<Servers>;
   startGenerator(target: Target): Promise<Generator>;
 }
 
