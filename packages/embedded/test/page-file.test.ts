@@ -227,3 +227,18 @@ test("the key of the page file needs the node key and a ledger secret", async ()
   const secret = hmac("sealane page file", Buffer.from(ledgerSecrets[0].key, "base64"), pkcs8);
   expect(opens(hmac(secret, Buffer.from("sealane page key"), Buffer.alloc(4)))).toBe(true);
 });
+
+test("a folder that has lost most of its values gives back their room at its next start", async () => {
+  const folder = await fill(await newFolder(), 1);
+  const full = await open(folder, { cacheBytes, gather: true });
+  const more = Array.from({ length: 2_000 }, (_, at) => `more-${at}`);
+  await Promise.all(more.map((key) => full.put(key, textOf(key, 1))));
+  // These pages lie at the end of the file, so no checkpoint can cut it.
+  await Promise.all(KEYS.map((key) => full.put(key, textOf(key, 2))));
+  await Promise.all(more.map((key) => full.remove(key)));
+  await full.close();
+  const before = (await stat(pagesIn(folder))).size;
+  expect(await reopen(folder, 2)).toEqual([]);
+  expect((await stat(pagesIn(folder))).size).toBeLessThan(before / 2);
+  expect(await reopen(folder, 2)).toEqual([]);
+});

@@ -3,7 +3,7 @@ import { Housekeeping } from "./housekeeping.js";
 
 /**
  * Runs a snapshot beside writes that come every 2 ms.
- * @param delayOf - How long a write takes to the disk, if the snapshot takes this share of the time.
+ * @param delayOf - How long a write takes to the disk, if the snapshot has this share of the time.
  * @returns the mean share of the snapshot, and the share of writes that took over 20 ms too long.
  */
 function run(delayOf, forMs = 60_000, housekeeping = new Housekeeping(), fromMs = 0) {
