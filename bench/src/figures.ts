@@ -86,6 +86,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const log = await read<Report>("log");
   const tenants = await read<Report>("tenants");
   const cache = await read<Report>("cache");
+  const rebuild = await read<Report>("rebuild");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
     ["etcd", [[conditionsOf(etcd), ...laterConditions(etcd)].join(" "), ...comparisonTable(etcd)]],
@@ -106,6 +107,7 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     ["log", [log.conditions, ...verdictTable(verdictsOf(log))]],
     ["tenants", [tenants.conditions, ...verdictTable(verdictsOf(tenants))]],
     ["cache", [cache.conditions, ...verdictTable(verdictsOf(cache))]],
+    ["rebuild", [rebuild.conditions, ...measureTable(rebuild.sections.flatMap(({ measures }) => measures))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
   const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);

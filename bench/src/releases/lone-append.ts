@@ -18,7 +18,7 @@ const PROGRAM = `import { open } from "./embedded-index.js";
     const began = performance.now();
     for (let left = count; left > 0; left--)
       await ledger.append({ action: "invoice.approved", invoice: "2027-" + number++, total: 900,
-        currency: "EUR", by: "ada@example.com", note: "in the weekly payment run" });
+        currency: "EUR", by: "ada@example.com", note: "in a weekly payment run" });
     return (1000 * (performance.now() - began)) / count;
   }
   const [firstUs, , warmUs] = [await append(200), await append(4800), await append(2000)];
