@@ -24,7 +24,7 @@ async function openSource(): Promise<Endpoint> {
       open.push(...(await sockets.first(peers.length)));
       return open.map((socket, peer) => {
         const reader = new ItemReader(handlers(peer));
-        socket.on("data", (chunk) => reader.push(chunk));
+        socket.on("data", (chunk: Buffer) => reader.push(chunk));
         socket.on("error", () => socket.destroy());
         return streamLink(socket);
       });
@@ -65,8 +65,8 @@ function dial(port: number, handlers: Handlers): Promise<Socket> {
     },
   };
   return new Promise((resolve, reject) => {
-    const socket = new Socket(options);
+    const socket = new Socket({ ...options, noDelay: true });
     socket.once("error", reject);
-    socket.connect({ host: HOST, port, noDelay: true }, () => resolve(socket));
+    socket.connect({ host: HOST, port }, () => resolve(socket));
   });
 }

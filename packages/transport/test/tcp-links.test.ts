@@ -1,7 +1,8 @@
 /** Which connections two nodes keep and use. `src/tcp/route.ts` has the rules. */
+import { createServer } from "node:net";
 import type { NodeId } from "@sealane/wire";
 import { FRAME_CHANNEL, FRAME_CONSENSUS, FRAME_FORWARDED } from "@sealane/wire/messages";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { encodeLinkFrame } from "../src/tcp/link-frame.js";
 import { type TestNode, testId } from "../src/testing/test-node.js";
 import { type RawPeer, TcpWorld, until } from "./support/tcp-world.js";
@@ -244,4 +245,19 @@ test("idle connections of two nodes stay open", async () => {
   await until(() => silent.closed);
   expect(closedReasons(bob)).toEqual(["silent"]);
   expect(closedReasons(alice)).toEqual([]);
+});
+
+test("a dialled connection sends small frames at once, and the system checks it when it is idle", async () => {
+  // Node.js tells nobody the options of a socket, so this watches the class of all TCP handles.
+  const server = createServer().listen(0, "127.0.0.1");
+  await until(() => server.listening);
+  const handles = Object.getPrototypeOf(server._handle);
+  server.close();
+  const spies = ["setNoDelay", "setKeepAlive"].map((name) => vi.spyOn(handles, name));
+  onTestFinished(() => vi.restoreAllMocks());
+  const nodes = [await world.node(ALICE), await world.node(BOB)];
+  for (const node of nodes) trustMarked(node);
+  await knowEachOther(...nodes);
+  // Two connections have four ends.
+  for (const spy of spies) expect(spy.mock.calls.map(([isOn]) => isOn)).toEqual([true, true, true, true]);
 });

@@ -2,11 +2,11 @@
  * One TCP connection: its socket, reader and writer, and what is known about the other end. It
  * decides nothing about peers. It reports to its owner.
  *
- * A socket that this side dialled reads into memory that the reader provides (`onread`). Node 20
+ * A socket that this side dialled reads into memory that the reader provides (`onread`). Node.js
  * does not offer that for accepted sockets, so they use 'data' events unless they are adopted.
  */
 
-import { type OnReadOpts, Socket, type SocketConstructorOpts } from "node:net";
+import { Socket, type SocketConstructorOpts } from "node:net";
 import { clearTimeout, setTimeout } from "node:timers";
 import { type Address, fieldsOf, type NodeId, remoteNetwork, WireError } from "@sealane/wire";
 import { FRAME_CHANNEL, type FrameHead, type FrameType } from "@sealane/wire/messages";
@@ -87,11 +87,11 @@ export class Connection implements FrameSink {
   static dial(number: number, peer: NodeId | undefined, { host, port }: Address, owner: ConnectionOwner): Connection {
     const connection = Connection.#withSegments(
       owner,
-      {},
+      { noDelay: true, keepAlive: true, keepAliveInitialDelay: TCP_KEEPALIVE_MS },
       (socket) => new Connection(socket, number, peer, true, owner),
     );
     // `connect` comes last, because it already asks the reader for a buffer.
-    connection.#socket.connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: TCP_KEEPALIVE_MS });
+    connection.#socket.connect({ host, port });
     return connection;
   }
 
@@ -101,7 +101,7 @@ export class Connection implements FrameSink {
    * @param socket - From a server with `pauseOnConnect`. The caller must not use it again.
    */
   static adopt(number: number, socket: Socket, owner: ConnectionOwner): Connection {
-    const handle: unknown = Reflect.get(socket, "_handle");
+    const handle: SocketConstructorOpts["handle"] = Reflect.get(socket, "_handle");
     const isNode = process.versions.bun === undefined && process.versions.deno === undefined;
     if (!isNode || typeof fieldsOf(handle).useUserBuffer !== "function") {
       return Connection.accept(number, socket.resume(), owner);
@@ -113,7 +113,7 @@ export class Connection implements FrameSink {
 
   static #withSegments(
     owner: ConnectionOwner,
-    more: { readonly handle?: unknown },
+    more: SocketConstructorOpts,
     make: (socket: Socket) => Connection,
   ): Connection {
     // A socket with a handle asks for a buffer at once, but no bytes arrive before the next turn.
@@ -124,8 +124,8 @@ export class Connection implements FrameSink {
       handleFrame: (head, payload) => connection.handleFrame(head, payload),
     };
     const reader = new SegmentReader(sink, allocate, owner.segmentBytes);
-    // The types of node:net do not declare these options together, but the constructor takes them.
-    const options: SocketConstructorOpts & { readonly onread: OnReadOpts; readonly highWaterMark: number } = {
+    // The types of node:net do not declare `highWaterMark`, but the constructor takes it.
+    const options: SocketConstructorOpts & { readonly highWaterMark: number } = {
       ...more,
       highWaterMark: SOCKET_BUFFER_BYTES,
       onread: {
