@@ -28,10 +28,11 @@ const FREE_BYTES_MIN = 8 * 1024 * 1024;
 export type StartWork = IndexWork | { readonly type: "repack"; readonly map?: undefined; readonly done: number };
 
 /**
- * After `sync`, make the file durable, and pass to `next` whether that has worked. The result says
- * whether the file has the new checkpoint.
+ * After `sync`, make the file durable, and pass to `next` whether that has worked. An `early-sync`
+ * only keeps later syncs short, so a caller for whom nobody waits may take it as a pause. The
+ * result says whether the file has the new checkpoint.
  */
-export type CheckpointSteps = Generator<"pause" | "sync", boolean, boolean | undefined>;
+export type CheckpointSteps = Generator<"pause" | "early-sync" | "sync", boolean, boolean | undefined>;
 
 export interface CacheState {
   /** The pages in memory. */
@@ -197,7 +198,7 @@ export class PagedState {
       if (bytes < STEP_BYTES) continue;
       bytes = 0;
       if (++steps % STEPS_PER_SYNC > 0) yield "pause";
-      else if ((yield "sync") !== true) return false;
+      else if ((yield "early-sync") === false) return false;
     }
     return true;
   }

@@ -245,3 +245,27 @@ it("a node that catches up does not capture snapshots that newer ones have repla
   world.commit(8);
   expect(world.snapshots.wantsEvidence).toBeUndefined();
 });
+
+it("keeps up with a ledger that grows quickly, although time stands still", () => {
+  const worlds = [new World(), new World()];
+  for (const world of worlds) {
+    const writes = Array.from({ length: 2_000 }, (_, key) => [utf8(`${1_000 + key}`), new Uint8Array(1_000)] as const);
+    world.append([{ name: "large", writes, removes: [] }]);
+    world.state.housekeeping.restMs = () => 30;
+    while (world.store.lastSeqno < 10) world.append();
+    world.commit(8);
+  }
+  const [busy, quiet] = worlds;
+  let quietTurns = 0;
+  for (; quiet.snapshots.wantsEvidence === undefined; quietTurns++) {
+    quiet.nowMs += 30;
+    quiet.turns();
+  }
+  for (let turn = 0; turn <= quietTurns / 8; turn++) {
+    busy.state.bytesSinceSnapshot += 1024 * 1024;
+    busy.turns();
+  }
+  expect(quietTurns).toBeGreaterThan(32);
+  expect(busy.snapshots.wantsEvidence).toEqual(quiet.snapshots.wantsEvidence);
+  expect(Buffer.compare(busy.files.get(8), quiet.files.get(8))).toBe(0);
+});

@@ -19,7 +19,7 @@
 import { LedgerError } from "@sealane/ledger";
 import { FLAG_CHUNK_ENDS_AFTER, type LedgerEntry } from "@sealane/ledger/append";
 import type { SnapshotDigest } from "@sealane/ledger/snapshot";
-import { hex, type Seqno, seqno, type TxId } from "@sealane/wire";
+import { concatBytes, hex, type Seqno, seqno, type TxId } from "@sealane/wire";
 import type { SnapshotProblem } from "../../base/events.js";
 import { SINGLE } from "../../base/tables.js";
 import type { LogState } from "../state/log-state.js";
@@ -41,6 +41,12 @@ const IDLE: Phase = { type: "idle" };
 
 /** A step takes about this long. */
 const STEP_MS = 1;
+/**
+ * Gathered writes make turns long and few. With one step in each, the ledger could grow by many
+ * times the state before its snapshot is done. So this much growth earns a step, rest or not.
+ */
+const GROWTH_BYTES_PER_STEP = 32 * 1024;
+const TURN_STEPS_MAX = 8;
 
 /** This many bytes of ledger count as much as an entry, because one entry can hold many writes. */
 export const BYTES_PER_ENTRY = 4_096;
@@ -70,6 +76,9 @@ export class Snapshots {
   #phase: Phase = IDLE;
   #isLarge = false;
   #nextStepMs = 0;
+  #owedSteps = 0;
+  /** `bytesSinceSnapshot` in the last turn. */
+  #seenBytes = 0;
   /** Whether the host is writing a piece. */
   #isStoring = false;
   /** Whether the host failed to write the file. The node then still computes the digest. */
@@ -176,17 +185,24 @@ export class Snapshots {
     this.#isUrgent = false;
     this.#isLarge = this.#state.store.latestBytes > LARGE_STATE_BYTES;
     this.#phase = { type: "encoding", seqno: at, steps };
-    this.#step();
+    this.#step(1);
   }
 
   /** Does the work of one turn. @param committed - The commit seqno. */
   handleTurn(committed: Seqno, nowMs: number): void {
-    if (this.dueMs <= nowMs) {
+    const bytes = this.#state.bytesSinceSnapshot;
+    const earned = Math.max(0, bytes - this.#seenBytes) / GROWTH_BYTES_PER_STEP;
+    this.#seenBytes = bytes;
+    this.#owedSteps = this.#phase.type === "encoding" ? Math.min(TURN_STEPS_MAX, this.#owedSteps + earned) : 0;
+    if (this.#isStoring) return;
+    if (this.dueMs <= nowMs || this.#owedSteps >= 1) {
       if (this.#isLarge)
         this.#nextStepMs = nowMs + Math.ceil(this.#state.housekeeping.restMs("snapshot", STEP_MS, nowMs));
-      this.#step();
+      const count = Math.max(1, Math.floor(this.#owedSteps));
+      this.#owedSteps = Math.max(0, this.#owedSteps - count);
+      this.#step(count);
     }
-    if (this.#phase.type === "encoded") this.#lookForEvidence(this.#phase);
+    if (this.#phase.type === "encoded" && !this.#isStoring) this.#lookForEvidence(this.#phase);
     if (this.#phase.type !== "evident" || this.#phase.evidence.seqno > committed) return;
     const { seqno: at, evidence } = this.#phase;
     if (this.#isLost) {
@@ -226,18 +242,25 @@ export class Snapshots {
     );
   }
 
-  #step(): void {
+  /** The host gets the pieces of all steps as one. */
+  #step(count: number): void {
     if (this.#phase.type !== "encoding") return;
     const { steps, seqno: at } = this.#phase;
     try {
-      const step = steps.next();
-      if (step.done === true) {
-        this.#phase = { type: "encoded", ...step.value };
-        this.#failures = 0;
-      } else if (step.value !== undefined && !this.#isLost) {
-        this.#isStoring = true;
-        this.#listeners.outputs.push({ type: "snapshot-piece", seqno: at, bytes: step.value });
+      const pieces: Uint8Array[] = [];
+      for (let left = count; left > 0; left--) {
+        const step = steps.next();
+        if (step.done === true) {
+          this.#phase = { type: "encoded", ...step.value };
+          this.#failures = 0;
+          break;
+        }
+        if (step.value !== undefined && !this.#isLost) pieces.push(step.value);
       }
+      const bytes = pieces.length > 1 ? concatBytes(...pieces) : pieces[0];
+      if (bytes === undefined) return;
+      this.#isStoring = true;
+      this.#listeners.outputs.push({ type: "snapshot-piece", seqno: at, bytes });
     } catch (error) {
       if (!(error instanceof LedgerError)) throw error;
       this.#phase = IDLE; // the host has received nothing yet

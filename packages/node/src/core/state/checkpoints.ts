@@ -183,8 +183,9 @@ export class Checkpoints {
     const running = this.#running;
     for (let left = count; left >= 1 && running?.next !== undefined; left--) {
       const step = running.steps.next(running.next.isSynced);
-      running.next = step.value === "pause" ? {} : undefined;
-      if (step.value === "sync") return running.seqno;
+      const wantsSync = step.value === "sync" || (step.value === "early-sync" && Number.isFinite(count));
+      running.next = wantsSync || step.done === true ? undefined : {};
+      if (wantsSync) return running.seqno;
       if (step.done !== true) continue;
       this.#running = undefined;
       this.#notBeforeMs = step.value ? 0 : nowMs + RETRY_MS;
