@@ -6,6 +6,12 @@
 import { type CertificateName, CLOCKS_DIFFER_MS_MAX, type NodeEvent } from "@sealane/node";
 import { missingText, type NodeState, type Standing } from "@sealane/wire/api";
 
+const PROGRESS = {
+  snapshot: (percent: number) => `loaded ${percent} % of its snapshot. It will then replay the entries after it`,
+  replay: (percent: number) => `replayed ${percent} % of the entries that pages.cache lacks`,
+  whole: (percent: number) => `done ${percent} % of its work on pages.cache`,
+};
+
 export type Level = "info" | "warn" | "error";
 
 /** The part of a logger that is used here. A logger made by `pino` has it. */
@@ -103,9 +109,10 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
     }
     case "rebuilding": {
       const { type, why, map, percent, stage } = event;
-      const work = stage === undefined ? "that work" : `its ${stage}`;
-      if (percent !== undefined)
-        return info(`This node is ${percent} % through ${work}.`, { event: type, map, stage, percent });
+      if (percent !== undefined) {
+        const message = `This node has ${PROGRESS[stage ?? "whole"](percent)}.`;
+        return { level: "warn", message, fields: { event: type, map, stage, percent } };
+      }
       const what = map === undefined ? "builds pages.cache from its ledger" : `reads all of "${map}" for its indexes`;
       const message = `This node ${what}, because ${why}. A large state takes minutes.`;
       return { level: "warn", message, fields: { event: type, map } };

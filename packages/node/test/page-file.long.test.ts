@@ -72,6 +72,8 @@ test("a primary whose page file is overwritten builds it again, and no client ge
   for (const key of KEYS.slice(0, 20)) expect((await client.get(key)).value).toBe(textOf(key));
   await first.until(() => first.events.some(({ type }) => type === "rebuilding"));
   await caughtUp(first, (await client.put("last", 1)).txId);
+  const told = first.events.filter(({ type, percent }) => ["rebuilding", "repaired"].includes(type) && !percent);
+  expect(told.map(({ type }) => type)).toEqual(["rebuilding", "repaired"]);
   await expectAll(first);
 });
 

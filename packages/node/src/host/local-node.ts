@@ -76,6 +76,7 @@ export class LocalNode implements RunningNode {
   #stop: Promise<void> | undefined;
   /** The times at which a page or the last chunk was lost, within the last hour. */
   #lossesMs: number[] = [];
+  #isRebuilding = false;
   #hasScrubFailed = false;
   /** The maps whose indexes this node has derived again, because a scrub found them wrong. */
   readonly #staleMaps = new Set<string>();
@@ -241,7 +242,7 @@ export class LocalNode implements RunningNode {
   /** @throws NodeError `storage-failed` if the disk keeps losing pages. */
   #countLoss(): void {
     if (this.#isRareLoss()) {
-      this.#site.dataDir.damage.noteRepair(PAGES_FILE, "its ledger");
+      this.#isRebuilding = true;
       return;
     }
     const what = `${PAGES_FILE} in ${this.#site.dataDir.path} is damaged again and again: ${this.#site.pages?.lost}`;
@@ -272,6 +273,8 @@ export class LocalNode implements RunningNode {
 
   async #takePart(beginning: Beginning): Promise<void> {
     const { settings, dataDir, record, signal } = this.#site;
+    if (this.#isRebuilding) dataDir.damage.noteRepair(PAGES_FILE, "its ledger");
+    this.#isRebuilding = false;
     try {
       if (!settings.isEmbedded && !signal.aborted) await dataDir.behind.open();
       await dataDir.damage.sync();

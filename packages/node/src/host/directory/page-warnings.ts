@@ -10,7 +10,9 @@ export function pageWarnings(folder: string): (event: NodeEvent) => void {
   const warn = (text: string): void => process.emitWarning(safeText(`The ledger in ${folder} ${text}`), "Sealane");
   return (event) => {
     if (event.type === "rebuilding" && event.percent !== undefined) {
-      warn(`is ${event.percent} % through ${event.stage === undefined ? "that work" : `its ${event.stage}`}`);
+      const { percent, stage } = event;
+      if (stage === "snapshot") warn(`has loaded ${percent} % of its snapshot. It will then replay the later entries`);
+      else warn(`has done ${percent} % of its ${stage ?? "work"} for ${PAGES_FILE}`);
     } else if (event.type === "rebuilding") {
       const what = event.map === undefined ? `builds ${PAGES_FILE}` : `reads all of "${event.map}" for its indexes`;
       warn(`${what}, because ${event.why}. A large ledger takes minutes`);
