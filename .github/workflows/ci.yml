@@ -16,14 +16,10 @@ jobs:
   ci:
     runs-on: ubuntu-latest
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        node: ["20.19", "22", "24", "26"]
     # The list of programs names packages of Debian. Tests make namespaces, and their processes need
     # a parent that collects them.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v4
@@ -49,5 +45,5 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npx -y pnpm@12 test

@@ -30,7 +30,7 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.list.outputs.parts) }}
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v4

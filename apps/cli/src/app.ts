@@ -63,7 +63,7 @@ function faultOf(cause: unknown, file: string): string {
   const why = errorMessage(cause);
   switch (errorCode(cause)) {
     case "ERR_UNKNOWN_FILE_EXTENSION":
-      return `${why}. Node.js loads TypeScript from version 22.18 on`;
+      return `${why}. Give a file of JavaScript or TypeScript, without JSX`;
     case "ERR_MODULE_NOT_FOUND":
       return (find("sealane/node", file) ?? find("@sealane/node", file)) === undefined
         ? `${why}. Install the packages that it imports. In a project that "sealane init" has made, it can import from "sealane/…"`

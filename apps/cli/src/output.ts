@@ -37,9 +37,7 @@ export function outputTo(stream: Writable & { readonly fd: number }, warnLine: (
     warnLine(`sealane: ${what}. Do not use that output. This does not undo what the command changes.`);
   }
   stream.on("error", end);
-  // Without `bigint`, Node.js 20 stops following the links of packages after it has seen a pipe
-  // (github.com/nodejs/node/issues/51142).
-  const isFile = fstatSync(stream.fd, { bigint: true }).isFile();
+  const isFile = fstatSync(stream.fd).isFile();
   let written = Promise.resolve();
 
   return {

@@ -455,7 +455,6 @@ test("virtual quotes keep another build out, and are never shown as proof", { ti
 });
 
 test("a node starts after a crash, in a bare environment", { timeout: TEST_MS }, async () => {
-  // The module that records the output of tests changes how Node.js 20 finds packages.
   const bare = { NODE_OPTIONS: "" };
   const flags = ["--data-dir", at("crashed"), ...LISTEN, "--attestation", "virtual"];
   for (const way of [

@@ -101,7 +101,7 @@ test("each list of events passes a restore once, at its place", LONG, async () =
     for (const value of ["b", "c"]) await ledger.append(value);
     async function list(options, limit = 100) {
       const seen = [];
-      for (let [after, count] = [undefined, limit]; count === limit; ) {
+      for (let [after, count] = [undefined, limit]; count === limit;) {
         count = 0;
         // A full page that ends the list has the restore after it, and so would an empty next one.
         const onRestore = () => seen.at(-1) !== "|" && seen.push("|");

@@ -10,7 +10,7 @@ import { LedgerSecrets } from "@sealane/ledger";
 import { defineApp, everyone, history, migration, write } from "@sealane/node";
 import { exportFromLedger, proveFromLedger } from "@sealane/operate";
 import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, vi } from "vitest";
 import { call, callBytes, found, resume, secretsIn, verifyDirectory } from "../../../packages/node/test/support.js";
 import { judge } from "../../../packages/receipt/src/judge.js";
@@ -63,7 +63,7 @@ const drawnMap = fc.record({
 
 /** @param runs - Each is a service with two maps, two migrations of each, and their questions. */
 export async function expectOnlyTrueAnswers(runs: number): Promise<void> {
-  const property = fc.asyncProperty(drawnMap, drawnMap, async (records, orders) => {
+  const property = fc.property(drawnMap, drawnMap, async (records, orders) => {
     const service = await lived({ records, orders });
     const cases = [];
     for (const [name, drawn] of Object.entries({ records, orders }))

@@ -43,7 +43,7 @@ async function startNode(...args: string[]): Promise<Started> {
 
 /** Repeats a command until its output fits, because nodes need a moment. */
 async function eventually(args: readonly string[], fits: (ended: Ended) => boolean): Promise<Ended> {
-  for (const deadlineMs = Date.now() + 300_000; ; ) {
+  for (const deadlineMs = Date.now() + 300_000; ;) {
     const ended = await command(args);
     if (fits(ended)) return ended;
     if (Date.now() > deadlineMs) throw new Error(`the output never fitted: ${JSON.stringify(ended)}`);

@@ -1,6 +1,6 @@
 /** What holds for any file that `sealane append` reads. */
 import { gzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { CSV, type Options, read } from "./read-records.js";
 
@@ -17,7 +17,7 @@ const saving = fc.record({
 export function testRecordProperties(numRuns: number): void {
   test("any way to write the same content, cut into any pieces, gives the same records", async () => {
     const form = fc.constantFrom("lines", "documents", "array", ",", ";", "\t");
-    const property = fc.asyncProperty(table, form, fc.boolean(), saving, async (rows, form, hasTitle, how) => {
+    const property = fc.property(table, form, fc.boolean(), saving, async (rows, form, hasTitle, how) => {
       const indented = (value: unknown): string[] => JSON.stringify(value, null, 2).split("\n");
       const quoted = (text: string): string =>
         /["\r\n]/.test(text) || text.includes(form) ? `"${text.replaceAll('"', '""')}"` : text;
@@ -46,7 +46,7 @@ export function testRecordProperties(numRuns: number): void {
       maxLength: 14,
     });
     const format = fc.constantFrom<Options>({}, CSV, { format: "array" }, { format: "json" }, { keyColumn: "a" });
-    const property = fc.asyncProperty(text, format, fc.integer({ min: 1, max: 5 }), async (input, options, size) => {
+    const property = fc.property(text, format, fc.integer({ min: 1, max: 5 }), async (input, options, size) => {
       expect(await read(input, options, size)).toEqual(await read(input, options));
     });
     await fc.assert(property, { numRuns });
@@ -54,7 +54,7 @@ export function testRecordProperties(numRuns: number): void {
 
   test("an array gives exactly the items that JSON.parse finds, or is refused as JSON.parse refuses it", async () => {
     const text = fc.string({ unit: fc.constantFrom(..."[]{},,\n\r 11", '"a":', '"]"', "[]"), maxLength: 7 });
-    const property = fc.asyncProperty(text, async (inner) => {
+    const property = fc.property(text, async (inner) => {
       fc.pre(!/\]\s*\[/.test(inner));
       const { values, error } = await read(`[${inner}]`, { format: "array" });
       if (error === "") expect(`[${values}]`).toBe(JSON.stringify(JSON.parse(`[${inner}]`)));

@@ -45,7 +45,7 @@ export async function filledService() {
   const founded = await threeNodes(at("node"), "--cache-mb", "1", "--snapshot-every", "60");
   const values = new Map<string, string>();
   const fill = async ({ client }: RunningNode, count: number) => {
-    for (const end = values.size + count; values.size < end; ) {
+    for (const end = values.size + count; values.size < end;) {
       const key = `key-${values.size}`;
       values.set(key, key.padEnd(3_000, "."));
       await client.put(key, values.get(key));

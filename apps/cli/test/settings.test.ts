@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { Command, type Option } from "commander";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, test } from "vitest";
 import { CliError } from "../src/cli-error.js";
 import { addJoin } from "../src/commands/join.js";
@@ -149,7 +149,7 @@ test("any way to write the same settings gives the same values", async () => {
   );
   const orders = lines.chain((each) => fc.shuffledSubarray(each, { minLength: each.length }));
   await fc.assert(
-    fc.asyncProperty(orders, fc.constantFrom("\n", "\r\n", "\r"), encodings, async (each, lineEnd, encode) => {
+    fc.property(orders, fc.constantFrom("\n", "\r\n", "\r"), encodings, async (each, lineEnd, encode) => {
       const path = await file(encode(each.join("\n").replaceAll("\n", lineEnd)));
       const expected = { "data-dir": "Zoë 1", heartbeat: 2_000, "log-json": true, "web-origin": ["https://a"] };
       expect(byName(await readSettings(joinCommand(), path))).toEqual(expected);
@@ -158,7 +158,7 @@ test("any way to write the same settings gives the same values", async () => {
   );
 });
 
-test("any text gives settings or a sentence", () => {
+test("any text gives settings or a sentence", async () => {
   const unit = fc.constantFrom(...`a:-?[]{},#&*!|>'"%~ \t\n`, ": ", "- ", "a: ", "&a ", "*a", "!!binary ", "---\n");
   const check = (text: string): void => {
     try {
@@ -167,7 +167,7 @@ test("any text gives settings or a sentence", () => {
       expect(error).toBeInstanceOf(CliError);
     }
   };
-  fc.assert(fc.property(fc.string({ unit, maxLength: 20 }), check), { numRuns: 500 });
+  await fc.assert(fc.property(fc.string({ unit, maxLength: 20 }), check), { numRuns: 500 });
   for (const deep of ["[", "{a: ", "- ", "? "]) check(deep.repeat(50_000));
 });
 

@@ -13,7 +13,7 @@ import { startCluster } from "@sealane/node/testing";
 import { program } from "@sealane/tidy/programs";
 import { verify } from "@sealane/verify";
 import { cellText, contentOf } from "@sealane/verify/parts";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished } from "vitest";
 import { decide } from "../../../packages/receipt/src/page/audit/decide.js";
 import { openDevConsole } from "../src/dev-service.js";
@@ -73,7 +73,7 @@ export async function expectCodecsShown(runs: number): Promise<void> {
   // All kinds follow each other in one map, as after migrations.
   const pairs = KINDS.map((ofKey, index) => [ofKey, KINDS[(index + 1) % KINDS.length]]);
   const entries = fc.tuple(...pairs.map(([ofKey, ofValue]) => fc.tuple(ofKey.values, ofValue.values)));
-  const property = fc.asyncProperty(entries, async (values) => {
+  const property = fc.property(entries, async (values) => {
     const since = new Date();
     const written = [];
     for (const [index, [key, value]] of values.entries()) {

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { shellWord } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { makeLogger } from "../src/log.js";
 import { sealane } from "./command.js";
@@ -13,9 +13,9 @@ import { FakeIo, moduleDirectory } from "./fake-io.js";
 const SHELLS = ["dash", "bash"].filter((shell) => spawnSync(shell, ["-c", "true"]).status === 0);
 const UNSAFE = /[^\P{Cc}\n]|[\u202e\u2028]/u;
 
-test.each(SHELLS)("%s reads each printed word as the text that it stands for", (shell) => {
+test.each(SHELLS)("%s reads each printed word as the text that it stands for", async (shell) => {
   const unit = fc.constantFrom(..."a1n0c -=~*?#!%;&|<>(){}[]'\"`$\\\n\r\t\u001b\u007f\u009b\u202eë😀");
-  const texts = fc.sample(fc.string({ unit }), 500);
+  const texts = await fc.sample(fc.string({ unit }), { numRuns: 500 });
   const script = `printf '%s\\0' ${texts.map(shellWord).join(" ")}`;
   expect(script).not.toMatch(UNSAFE);
   expect(execFileSync(shell, ["-c", script], { encoding: "utf8" }).split("\0")).toEqual([...texts, ""]);

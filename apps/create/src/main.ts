@@ -23,8 +23,7 @@ process.exitCode ||= code;
 function print(text: string): void {
   try {
     // The stream of Node.js does not notice when a file takes only a part of a write.
-    // `bigint` avoids a fault of Node.js 20 (github.com/nodejs/node/issues/51142).
-    if (fstatSync(process.stdout.fd, { bigint: true }).isFile()) writeFileSync(process.stdout.fd, `${text}\n`);
+    if (fstatSync(process.stdout.fd).isFile()) writeFileSync(process.stdout.fd, `${text}\n`);
     else process.stdout.write(`${text}\n`);
   } catch (error) {
     lose(error as NodeJS.ErrnoException); // these calls throw only errors of the system

@@ -99,7 +99,7 @@ try {
 async function untilRest(page: Page, step?: string): Promise<readonly Picture[]> {
   const shots: Buffer[] = [];
   let before = "";
-  for (let sameLooks = 0; sameLooks < SAME_LOOKS; ) {
+  for (let sameLooks = 0; sameLooks < SAME_LOOKS;) {
     await Promise.all([page.waitForTimeout(LOOK_EVERY_MS), page.clock.runFor(LOOK_EVERY_MS)]);
     const now = await page.evaluate<string>("document.body.innerHTML + scrollY");
     sameLooks = now !== before || now.includes('data-state="running"') ? 0 : sameLooks + 1;

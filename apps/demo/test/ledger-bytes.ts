@@ -24,7 +24,7 @@ export async function readLedgerBytes(dir: string): Promise<readonly Buffer[]> {
     const bytes = await readFile(join(dir, file));
     const tableOffset = Number(bytes.readBigUInt64LE(0));
     const end = tableOffset === 0 ? bytes.length : tableOffset;
-    for (let offset = CHUNK_HEADER_BYTES; offset < end; ) {
+    for (let offset = CHUNK_HEADER_BYTES; offset < end;) {
       if (end - offset < ENTRY_HEADER_BYTES) throw new Error(`${join(dir, file)} is cut short at byte ${offset}`);
       const next = offset + ENTRY_HEADER_BYTES + bytes.readUIntLE(offset + 2, 6);
       if (next > end) throw new Error(`${join(dir, file)} is cut short at byte ${offset}`);

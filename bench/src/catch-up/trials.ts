@@ -117,7 +117,7 @@ async function follow({ servers, generator, tell }: Setup, absence: Absence): Pr
   let lately = await watchRate(generator);
   const { startMs } = await absence.end();
   let lowest = { lag: Number.POSITIVE_INFINITY, atMs: startMs };
-  for (let tellMs = startMs; ; ) {
+  for (let tellMs = startMs; ;) {
     const goal = Math.max(await committed(absence.primary), await committed(absence.other));
     await sleep(LOOK_MS);
     const lag = Math.max(0, goal - (await committed(absence.late)));

@@ -121,7 +121,7 @@ function openDialler(self: Identity): Shaker {
 function simpleLink(socket: TLSSocket): Link {
   const writeEach = (items: Uint8Array): void => {
     const view = new DataView(items.buffer, items.byteOffset, items.length);
-    for (let at = 0; at < items.length; ) {
+    for (let at = 0; at < items.length;) {
       const end = at + 4 + view.getUint32(at, true);
       socket.write(items.subarray(at, end));
       at = end;

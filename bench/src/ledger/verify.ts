@@ -130,7 +130,7 @@ async function eachEntry(directory: string, work: (entry: Uint8Array) => void): 
     const bytes = await readFile(join(directory, name)); // of 5 MiB
     const table = Number(bytes.readBigUInt64LE(0));
     const end = table === 0 ? bytes.length : table;
-    for (let offset = CHUNK_HEADER_BYTES; offset < end; ) {
+    for (let offset = CHUNK_HEADER_BYTES; offset < end;) {
       const { bytes: length } = parseEntryHeader(bytes, offset);
       work(bytes.subarray(offset, offset + length));
       offset += length;

@@ -73,7 +73,11 @@ async function prepared(dataDir: string, events: number, release: string | undef
   }
   async function withClient(ca: string, work: (generator: SealaneGenerator) => Promise<unknown>): Promise<void> {
     const generator = await startGenerator({ urls: [`https://${HOST}:${api}`], ca });
-    await work(generator).finally(generator.stop);
+    try {
+      await work(generator);
+    } finally {
+      await generator.stop();
+    }
   }
 
   await withNode({ service: { type: "new" }, snapshotEvery: 1e9 }, (_, ca) =>

@@ -58,7 +58,7 @@ const BYTES_PER_BLOCK = 512;
 
 /** Asks until there is an answer. @throws {Error} after five minutes. */
 export async function poll<T>(what: string, ask: () => Promise<T | undefined>, pauseMs = PAUSE_MS): Promise<T> {
-  for (const endMs = performance.now() + POLL_MS_MAX; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + POLL_MS_MAX; performance.now() < endMs;) {
     const answer = await ask();
     if (answer !== undefined) return answer;
     await new Promise((resolve) => setTimeout(resolve, pauseMs));

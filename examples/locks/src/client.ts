@@ -58,7 +58,7 @@ export async function withLock<T>(
     for (; held.token === undefined; held = await ask()) await delay(RETRY_MS, undefined, { signal });
     const { token } = held;
     const keep = async (): Promise<void> => {
-      for (let { endsAt } = held; ; ) {
+      for (let { endsAt } = held; ;) {
         await delay(forMs / 3, undefined, { signal: done.signal });
         const again = await ask(endsAt - performance.now());
         if (again.token !== token) throw new Error(`another process has the lock "${name}" now`);

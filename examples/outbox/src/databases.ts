@@ -1,4 +1,5 @@
 /** PostgreSQL and SQLite behind the few calls that the example needs. */
+import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import pg from "pg";
 
 export type Statement = readonly [sql: string, ...values: unknown[]];
@@ -41,20 +42,13 @@ function postgres(connectionString: string): Database {
   };
 }
 
-/** What `node:sqlite` of Node.js 22.13 has. The class of `better-sqlite3` is much the same. */
-interface Sqlite {
-  DatabaseSync: new (
-    file: string,
-  ) => { prepare(sql: string): { all(...values: unknown[]): Row[] }; exec(sql: string): void; close(): void };
-}
-
+/** The class of `better-sqlite3` is much the same. */
 function sqlite(file: string): Database {
-  const driver = process.getBuiltinModule("node:sqlite") as Sqlite | undefined;
-  if (driver === undefined) throw new Error("SQLite needs Node.js 22.13 or later");
-  const database = new driver.DatabaseSync(file);
+  const database = new DatabaseSync(file);
   database.exec("pragma busy_timeout = 10000; pragma journal_mode = wal; pragma synchronous = full");
   // Each statement of the example names its values in their order.
-  const run = ([sql, ...values]: Statement): Row[] => database.prepare(sql.replace(/\$\d+/g, "?")).all(...values);
+  const run = ([sql, ...values]: Statement): Row[] =>
+    database.prepare(sql.replace(/\$\d+/g, "?")).all(...(values as SQLInputValue[]));
   return {
     serial: "integer primary key",
     query: async (statement) => run(statement),

@@ -47,7 +47,7 @@ test.each(Object.keys(DATABASES))(
     /** @param killAfter - So many payments. Without it, the program only empties the outbox. */
     async function run(folder, killAfter) {
       const args = ["--no-warnings", MAIN, place, join(dir, folder), killAfter === undefined ? "0" : "1000000"];
-      const child = spawn(program("node24"), args, { stdio: ["ignore", "pipe", "inherit"] });
+      const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
       onTestFinished(() => child.kill("SIGKILL"));
       const ended = once(child, "close");
       let payments = 0;

@@ -36,7 +36,7 @@ export function seal(key: AeadKey, txId: TxId, content: Content): LedgerEntry {
 export function open(key: AeadKey, bytes: Uint8Array): LedgerEntry[] {
   const entries: LedgerEntry[] = [];
   try {
-    for (const all = new Reader(bytes); all.remaining > 0; ) {
+    for (const all = new Reader(bytes); all.remaining > 0;) {
       const [start, body] = [all.offset, all.blob32()];
       const fields = new Reader(body);
       const txId = { seqno: fields.seqno(), view: view(fields.u32()) };

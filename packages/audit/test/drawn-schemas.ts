@@ -5,7 +5,7 @@
  * text stays when that person gets another key. It is `<a was north.customers 2>` while the column
  * is null.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { some, step } from "./lives.js";
 
 export const PEOPLES = ["north.customers", "south.customers", "public.staff"];

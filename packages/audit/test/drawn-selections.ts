@@ -4,7 +4,7 @@
  * puts a new text into the column `note`, and the tables themselves say which of those are current.
  */
 import { readFile } from "node:fs/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { some, step, testLives } from "./lives.js";
 

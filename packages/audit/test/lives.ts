@@ -1,5 +1,5 @@
 /** Runs drawn lives of a log, each step by step. SEALANE_SEED chooses other lives. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { test } from "vitest";
 
 /** A life waits for the ledger's clock most of the time, so several run side by side. */
@@ -11,7 +11,6 @@ export const some = (arbitrary, minLength, maxLength) => fc.array(arbitrary, { m
 /** @param lifeOf - Makes an object with `begin`, `end`, and a method for each action. */
 export function testLives(title: string, arbitrary, count: number, lifeOf): void {
   const seed = Number(process.env.SEALANE_SEED ?? 1);
-  const all = fc.sample(arbitrary, { seed, numRuns: count, unbiased: true });
   async function live(drawn) {
     const life = lifeOf(drawn);
     await life.begin();
@@ -22,8 +21,9 @@ export function testLives(title: string, arbitrary, count: number, lifeOf): void
       });
     }
   }
-  const firsts = [...all.keys()].filter((index) => index % LIVES_AT_ONCE === 0);
+  const firsts = [...Array(count).keys()].filter((index) => index % LIVES_AT_ONCE === 0);
   test.for(firsts)(title, async (first) => {
+    const all = await fc.sample(fc.noBias(arbitrary), { seed, numRuns: count });
     const ends = await Promise.allSettled(all.slice(first, first + LIVES_AT_ONCE).map(live));
     const errors = ends.flatMap(({ reason }) => reason ?? []);
     if (errors.length > 0) throw errors[0];

@@ -1,5 +1,5 @@
 /** Comparisons in steps: exact beside writers, bounded, and in nobody's way. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { INSTALLERS, useServer } from "./server.js";
 
@@ -58,7 +58,10 @@ describe.concurrent("a comparison", () => {
     const writers = [await session(), await session()];
     for (const writer of writers) await writer.query("set lock_timeout = 1");
     const seed = Number(process.env.SEALANE_SEED ?? 1);
-    const draws = fc.sample(fc.noBias(fc.tuple(fc.nat(1), fc.nat(7), fc.nat(70), fc.nat(70))), { seed, numRuns: 900 });
+    const draws = await fc.sample(fc.noBias(fc.tuple(fc.nat(1), fc.nat(7), fc.nat(70), fc.nat(70))), {
+      seed,
+      numRuns: 900,
+    });
     /** Transactions stay open across steps, and commit in any order. */
     async function besideWriters(sql: string) {
       for (let steps = 1; ; steps++) {

@@ -2,7 +2,7 @@
  * Runs the same random statements, migrations and settings on two databases, one with the log and
  * one without. SEALANE_SEED chooses others.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { INSTALLERS, useServer } from "./server.js";
 import { waitsForRelay } from "./waits.js";
@@ -118,7 +118,7 @@ describe("with and without the log", () => {
     const audit = await logged.open({ tables }, installer);
     const seed = Number(process.env.SEALANE_SEED ?? 1) * 1_000 + INSTALLERS.indexOf(installer);
     let successes = 0;
-    for (const text of [...fc.sample(statement, { seed, numRuns: STATEMENTS }), "commit"]) {
+    for (const text of [...(await fc.sample(statement, { seed, numRuns: STATEMENTS })), "commit"]) {
       if (text === "RELAY") {
         if (logged.app.getTransactionStatus() === "I") await audit.baseline();
         await audit.flush();

@@ -64,12 +64,7 @@ export type HandshakeErrorCode =
  * - `bad-tag`: the tag does not verify. Only these records count as failed opens.
  */
 export type RecordErrorCode =
-  | "truncated-record"
-  | "no-keys"
-  | "unknown-key"
-  | "replayed-counter"
-  | "counter-too-high"
-  | "bad-tag";
+  "truncated-record" | "no-keys" | "unknown-key" | "replayed-counter" | "counter-too-high" | "bad-tag";
 
 /**
  * What did not come in time: the response to our init, the final after our response, or the first

@@ -1,5 +1,5 @@
 /**
- * Checks the vectors with Node.js 24 alone. It follows docs/spec/channel.md, and uses no code of
+ * Checks the vectors with Node.js alone. It follows docs/spec/channel.md, and uses no code of
  * Sealane. Usage: node check-vectors.mjs FILE
  */
 import assert from "node:assert/strict";

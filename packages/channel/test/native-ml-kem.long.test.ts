@@ -1,28 +1,26 @@
-/** The library for ML-KEM at one end, and the native code of Node.js 24 at the other. */
+/** The library for ML-KEM at one end, and the native code of Node.js at the other. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { program } from "@sealane/tidy/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { createCredentials } from "../src/tcp.js";
 import { VECTORS } from "./vectors.js";
 
-const NODE_24 = program("node24");
 const run = promisify(execFile);
 const file = (name: string) => fileURLToPath(new URL(name, import.meta.url));
-/** The tests may run on Node.js 24 too. Without this function it takes the library. */
+/** Without this function a channel takes the library. */
 const WITHOUT_ML_KEM = "data:text/javascript,delete process.getBuiltinModule('node:crypto').encapsulate";
 /** In FIPS mode, OpenSSL can have the functions without the algorithm. */
 const WITHOUT_ALGORITHM = `data:text/javascript,process.getBuiltinModule('node:crypto').encapsulate = () => { throw new Error('unsupported'); }`;
 const ENDS = {
-  missing: [NODE_24, "--import", WITHOUT_ALGORITHM, file("tcp/echo.mjs")],
-  native: [NODE_24, file("tcp/echo.mjs")],
+  missing: [process.execPath, "--import", WITHOUT_ALGORITHM, file("tcp/echo.mjs")],
+  native: [process.execPath, file("tcp/echo.mjs")],
   library: [process.execPath, "--import", WITHOUT_ML_KEM, file("tcp/echo.mjs")],
 };
 
-test("Node.js 24 alone gets the published vectors from the specification", async () => {
-  expect((await run(NODE_24, [file("check-vectors.mjs"), VECTORS])).stdout).toBe("The vectors are right.\n");
+test("Node.js alone gets the published vectors from the specification", async () => {
+  expect((await run(process.execPath, [file("check-vectors.mjs"), VECTORS])).stdout).toBe("The vectors are right.\n");
 });
 
 test("the native code refuses an invalid key as the library does", async () => {
@@ -32,7 +30,7 @@ test("the native code refuses an invalid key as the library does", async () => {
     for (const key of [withLast(3328), withLast(3329), new Uint8Array(1567)]) {
       try { console.log(String(mlKem.encapsulate(key).secret.length)); } catch (error) { console.log(error.code); }
     }`;
-  const { stdout } = await run(NODE_24, ["--input-type=module", "-e", code], { cwd: file(".") });
+  const { stdout } = await run(process.execPath, ["--input-type=module", "-e", code], { cwd: file(".") });
   expect(stdout).toBe("32\nmalformed\nmalformed\n");
 });
 

@@ -185,7 +185,7 @@ export class ServiceClient implements RecordsClient {
     warnOfUnknown("list", options);
     warnOfEmptyPrefix("list", options);
     const { prefix, after, order } = options;
-    for (let next = after; ; ) {
+    for (let next = after; ;) {
       const path = withQuery("/records", { prefix, after: next, order });
       const page = await this.#calls.get(path, this.#calls.values(parseRecordsPage), options);
       const keys = page.records.map(({ key }) => key);

@@ -216,7 +216,7 @@ export class Proofs {
     const call = callOptionsOf(options);
     warnOfEmptyPrefix("at" in times ? "a state" : "an export", asked);
     const path = endpointPath(endpoint ?? "/changes");
-    for (let cursor: string | undefined; ; ) {
+    for (let cursor: string | undefined; ;) {
       const query = { ...times, prefix, cursor };
       const asking = askProof(this.#client, path, { ...call, query }, record, "at" in query ? "state" : "export");
       const answer = await answerOfKind("changes", asking, this.#client, { endpoint }, options);

@@ -119,7 +119,7 @@ export class Writer {
       headers: Object.fromEntries(Object.entries(head.headers).filter(([name]) => !OWN_HEADER.test(name))),
       writeId: writeId.forFence(),
     };
-    for (let unknown = 0; unknown < CANNOT_TELL_MAX; ) {
+    for (let unknown = 0; unknown < CANNOT_TELL_MAX;) {
       try {
         await this.#exchange.ask(question, deadline);
         return true;

@@ -1,6 +1,6 @@
 import { type NodeId, seqno, view } from "@sealane/wire";
 import { type ConsensusMessage, ELECTION_PRE_VOTE, ELECTION_REGULAR } from "@sealane/wire/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Entry, Output } from "../src/index.js";
 import { a, Bench, b, c, entry, log } from "./support/bench.js";
@@ -146,11 +146,11 @@ function campaigning(options: { preVote?: boolean }): Bench {
 }
 
 describe("no message makes a replica throw, or its outputs disagree with its state", () => {
-  test.each(Object.entries(starts))("%s", (_, start) => {
+  test.each(Object.entries(starts))("%s", async (_, start) => {
     const back = fc.option(fc.nat(3), { nil: undefined, freq: 2 });
     const tickMs = fc.option(fc.nat(150), { nil: undefined, freq: 4 });
     const input = fc.record({ from, message, payload, back, tickMs });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(input, { minLength: 1, maxLength: 25 }), (inputs) => {
         const bench = start();
         const owner = new Owner(bench);

@@ -67,7 +67,7 @@ describe("a certificate", () => {
 
 function decodeAll(der: Uint8Array): readonly Element[] {
   const elements: Element[] = [];
-  for (let at = 0; at < der.length; ) {
+  for (let at = 0; at < der.length;) {
     const tag = der[at] ?? 0;
     const first = der[at + 1] ?? 0;
     const lengthBytes = first < 0x80 ? 0 : first & 0x7f;

@@ -1,4 +1,4 @@
-/** What each ML-KEM must do. `packages/channel` compares the library with that of Node.js 24. */
+/** What each ML-KEM must do. `packages/channel` compares the library with that of Node.js. */
 import { inspect } from "node:util";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { CryptoError, nobleSuite, withRandom } from "../src/index.js";

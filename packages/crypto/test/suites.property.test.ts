@@ -1,5 +1,5 @@
 /** The suites share no code, so each one judges the other: on good input, and on damaged input. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { encodePkcs8 } from "../src/encoding/key-encoding.js";
 import { type CryptoSuite, nobleSuite } from "../src/index.js";
@@ -36,8 +36,8 @@ function expectSame(use: (suite: CryptoSuite) => unknown): unknown {
   return noble;
 }
 
-test("hashes and HMAC agree", () => {
-  fc.assert(
+test("hashes and HMAC agree", async () => {
+  await fc.assert(
     fc.property(fc.array(anyBytes, { maxLength: 4 }), anyBytes, anyBytes, (parts, key, message) => {
       expectSame((suite) => [suite.sha256(...parts), suite.sha384(...parts), suite.hmacSha256(key, message)]);
       expectSame((suite) => {
@@ -49,17 +49,17 @@ test("hashes and HMAC agree", () => {
   );
 });
 
-test("HKDF agrees", () => {
-  fc.assert(
+test("HKDF agrees", async () => {
+  await fc.assert(
     fc.property(hash, anyBytes, anyBytes, anyBytes, fc.nat(500), (name, salt, material, info, length) => {
       expectSame((suite) => suite.hkdfExpand(name, suite.hkdfExtract(name, salt, material), info, length));
     }),
   );
 });
 
-test("AES-GCM agrees, and opens only what was sealed", () => {
+test("AES-GCM agrees, and opens only what was sealed", async () => {
   const nonces = fc.oneof(exactly(12), fc.uint8Array({ minLength: 8, maxLength: 128, size: "max" }));
-  fc.assert(
+  await fc.assert(
     fc.property(exactly(32), nonces, anyBytes, anyBytes, damage, (key, nonce, aad, plaintext, spoil) => {
       const { ciphertext, tag } = expectSame((suite) => suite.aead(key).seal(nonce, aad, plaintext));
       const sealed = Uint8Array.of(...ciphertext, ...tag);
@@ -85,7 +85,7 @@ describe.each([
       return encodePkcs8(curve, bytes);
     });
 
-  test("ECDSA agrees, and verifies only what was signed", () => {
+  test("ECDSA agrees, and verifies only what was signed", async () => {
     const signers = fc.constantFrom(nobleSuite, nativeSuite);
     const property = fc.property(
       privateKeys,
@@ -101,10 +101,10 @@ describe.each([
         expect(verdict).toBe(String(got) === String(signature));
       },
     );
-    fc.assert(property, few);
+    await fc.assert(property, few);
   });
 
-  test("ECDH agrees, and both refuse the same public keys", () => {
+  test("ECDH agrees, and both refuse the same public keys", async () => {
     const property = fc.property(privateKeys, privateKeys, damage, (own, other, spoil) => {
       const { spki, point } = nativeSuite.importPrivateKey(other).publicKey;
       expectSame((suite) =>
@@ -112,6 +112,6 @@ describe.each([
       );
       expectSame((suite) => suite.importPublicKey(spoil(spki)).point);
     });
-    fc.assert(property, few);
+    await fc.assert(property, few);
   });
 });

@@ -158,7 +158,7 @@ export class Access implements Platform {
   async #reach(handlers: SocketHandlers, signal: AbortSignal): Promise<Link | undefined> {
     const isOver = (): boolean => signal.aborted || this.#closing.signal.aborted;
     const last: Attempt = { patienceMs: PATIENCE_MS_MIN, problem: undefined };
-    for (let lookedMs = performance.now(); !isOver(); ) {
+    for (let lookedMs = performance.now(); !isOver();) {
       const link = await this.#checkedLink(handlers, signal, last);
       if (link !== undefined || isOver()) return link;
       if (this.#holder === undefined && performance.now() >= this.#notBeforeMs) {

@@ -215,7 +215,7 @@ export class Backups {
 
   async #finish(signal: AbortSignal): Promise<void> {
     await this.#running;
-    for (let wanted = Number.POSITIVE_INFINITY; !signal.aborted; ) {
+    for (let wanted = Number.POSITIVE_INFINITY; !signal.aborted;) {
       await this.#home.requireFiles();
       const { written } = await this.#backup.standing();
       // Other processes may continue to write.

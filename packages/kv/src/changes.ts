@@ -55,7 +55,7 @@ export class Changes {
   #indexOf(id: string): number {
     const { ids } = this;
     let low = 0;
-    for (let high = ids.length; low < high; ) {
+    for (let high = ids.length; low < high;) {
       const middle = (low + high) >>> 1;
       if ((ids[middle] ?? "") < id) low = middle + 1;
       else high = middle;

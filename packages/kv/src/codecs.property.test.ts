@@ -1,5 +1,5 @@
 import { fromUtf8, utf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Codec, json, rawBytes, u64, utf8Text } from "./codecs.js";
 import { canonicalJson } from "./json.js";
@@ -9,30 +9,30 @@ import { JSON_DEPTH_MAX } from "./limits.js";
 const anyJson = json((value) => value);
 const malformed = expect.objectContaining({ name: "KvError", code: "malformed" });
 
-function law<T>(codec: Codec<T>, values: fc.Arbitrary<T>): void {
-  fc.assert(
+async function law<T>(codec: Codec<T>, values: fc.Arbitrary<T>): Promise<void> {
+  await fc.assert(
     fc.property(values, (value) => {
       expect(codec.decode(codec.encode(value))).toEqual(value);
     }),
   );
 }
 
-test("decoding gives the encoded value", () => {
-  law(utf8Text, fc.string({ unit: "grapheme" }));
-  law(rawBytes, fc.uint8Array());
-  law(u64, fc.maxSafeNat());
+test("decoding gives the encoded value", async () => {
+  await law(utf8Text, fc.string({ unit: "grapheme" }));
+  await law(rawBytes, fc.uint8Array());
+  await law(u64, fc.maxSafeNat());
 });
 
-test("JSON keeps the same values as JSON.stringify and JSON.parse", () => {
-  fc.assert(
+test("JSON keeps the same values as JSON.stringify and JSON.parse", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ depthSize: "medium" }), (value) => {
       expect(anyJson.decode(anyJson.encode(value))).toEqual(JSON.parse(JSON.stringify(value)));
     }),
   );
 });
 
-test("the order of properties does not change the JSON", () => {
-  fc.assert(
+test("the order of properties does not change the JSON", async () => {
+  await fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.nat()), (value) => {
       const reversed = Object.fromEntries(Object.entries(value).reverse());
       expect(canonicalJson(reversed)).toBe(canonicalJson(value));
@@ -90,8 +90,8 @@ test("a key of any length comes back from its id", () => {
   }
 });
 
-test("key ids are different for different keys, and have the same order", () => {
-  fc.assert(
+test("key ids are different for different keys, and have the same order", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 6 }), fc.uint8Array({ maxLength: 6 }), (a, b) => {
       expect(keyOfId(idOfKey(a))).toEqual(a);
       const byText = idOfKey(a) < idOfKey(b) ? -1 : Number(idOfKey(a) > idOfKey(b));

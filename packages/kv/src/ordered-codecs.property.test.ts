@@ -1,5 +1,5 @@
 import { seqno, utf8, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Codec, rawBytes, u64, utf8Text } from "./codecs.js";
 import { compareKeys } from "./key-id.js";
@@ -12,8 +12,8 @@ const text = fc.string({ unit: "binary", maxLength: 4 });
 const bytes = fc.uint8Array({ maxLength: 4 }).map((all) => all.map((byte) => (byte < 128 ? byte % 3 : byte)));
 const number = fc.oneof(fc.integer({ min: -300, max: 300 }), fc.maxSafeInteger());
 
-function law<T>(codec: Codec<T>, values: fc.Arbitrary<T>, compare: (a: T, b: T) => number): void {
-  fc.assert(
+async function law<T>(codec: Codec<T>, values: fc.Arbitrary<T>, compare: (a: T, b: T) => number): Promise<void> {
+  await fc.assert(
     fc.property(values, values, (a, b) => {
       expect(codec.decode(codec.encode(a))).toEqual(a);
       expect(Math.sign(compareKeys(codec.encode(a), codec.encode(b)))).toBe(Math.sign(compare(a, b)));
@@ -24,26 +24,26 @@ function law<T>(codec: Codec<T>, values: fc.Arbitrary<T>, compare: (a: T, b: T) 
 
 const byCodePoint = (a: string, b: string): number => compareKeys(utf8(a), utf8(b));
 
-test("keys have the order of their values, and decode to them", () => {
-  law(utf8Text, text, byCodePoint);
-  law(rawBytes, bytes, compareKeys);
-  law(integer, number, (a, b) => a - b);
-  law(
+test("keys have the order of their values, and decode to them", async () => {
+  await law(utf8Text, text, byCodePoint);
+  await law(rawBytes, bytes, compareKeys);
+  await law(integer, number, (a, b) => a - b);
+  await law(
     tuple(rawBytes, integer, utf8Text),
     fc.tuple(bytes, number, text),
     (a, b) => compareKeys(a[0], b[0]) || a[1] - b[1] || byCodePoint(a[2], b[2]),
   );
   const inner = tuple(integer, rawBytes);
-  law(
+  await law(
     tuple(inner, rawBytes),
     fc.tuple(fc.tuple(number, bytes), bytes),
     (a, b) => a[0][0] - b[0][0] || compareKeys(a[0][1], b[0][1]) || compareKeys(a[1], b[1]),
   );
 });
 
-test("a prefix of a tuple selects exactly the keys with these first parts", () => {
+test("a prefix of a tuple selects exactly the keys with these first parts", async () => {
   const moves = map("moves", { key: tuple(rawBytes, integer), value: u64 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(bytes, number), { minLength: 1, maxLength: 30 }), (keys) => {
       const store = new Store();
       const tx = store.begin();

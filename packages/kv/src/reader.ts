@@ -227,7 +227,7 @@ export class StoreReader extends Reader implements StateReader {
   ): Generator<[key: Uint8Array, value: Uint8Array], void, undefined> {
     const { reverse = false, limit = Number.POSITIVE_INFINITY } = range;
     let { from, before } = boundsOf(range);
-    for (let left = limit; left > 0; ) {
+    for (let left = limit; left > 0;) {
       const root = this.#rootOf(map);
       const run = reverse ? this.#tree.runBefore(root, before) : this.#tree.runFrom(root, from);
       const changes = this.#changeCount();

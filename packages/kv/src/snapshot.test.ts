@@ -1,6 +1,6 @@
 /** How a snapshot gets the committed state, and how a store loads it. */
 import { type Seqno, seqno, type TxId, utf8, type View, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { KEY_BYTES_MAX } from "./limits.js";
 import { type CommittedEntry, type CommittedMap, Store } from "./store.js";
@@ -69,8 +69,8 @@ const change = fc.record({
   value: fc.option(fc.string({ maxLength: 3 }), { nil: undefined }),
 });
 
-test("a store with a snapshot continues like the original one", () => {
-  fc.assert(
+test("a store with a snapshot continues like the original one", async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 25 }), fc.array(change, { maxLength: 8 }), (before, after) => {
       const store = new Store();
       for (const { map, key, value } of before) put(store, { [map]: { [key]: value } });
@@ -106,8 +106,8 @@ test("a store with a snapshot continues like the original one", () => {
   );
 });
 
-test("the kept state stays as it was while the store changes", () => {
-  fc.assert(
+test("the kept state stays as it was while the store changes", async () => {
+  await fc.assert(
     fc.property(
       fc.array(change, { maxLength: 25 }),
       fc.array(fc.oneof(change, fc.constantFrom("commit", "rollback")), { maxLength: 40 }),

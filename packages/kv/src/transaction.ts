@@ -244,7 +244,7 @@ export class Transaction extends Reader {
     let before = bounds.before && idOfKey(bounds.before);
     const stored = this.#base.entries(map, { ...range, limit: Number.POSITIVE_INFINITY });
     let next = stored.next();
-    for (let left = limit; left > 0; ) {
+    for (let left = limit; left > 0;) {
       this.#requireCurrent();
       const storedId = next.done === true ? undefined : idOfKey(next.value[0]);
       const changes = this.#pending.get(map) ?? this.#pendingIndexes?.get(map);

@@ -1,6 +1,6 @@
 /** Compares indexes with a scan of the whole map, for any sequence of operations. */
 import { type Seqno, seqno, utf8, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { integer, json, KEY_BYTES_MAX, map, type Range, type Reader, Store, utf8Text } from "../src/index.js";
 
@@ -45,8 +45,8 @@ const ownerRange = fc.record(
   { requiredKeys: [] },
 );
 
-test("after any sequence of operations, a search by an index equals a scan of the whole map, or fails", () => {
-  fc.assert(
+test("after any sequence of operations, a search by an index equals a scan of the whole map, or fails", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 25, size: "max" }), ownerRange, (steps, range) => {
       let store = new Store([accounts]);
       let currentView = 2;

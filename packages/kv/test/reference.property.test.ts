@@ -1,6 +1,6 @@
 /** Compares the store with a simple list of copies, for any sequence of operations. */
 import { formatTxId, seqno, utf8, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { KEY_BYTES_MAX, type KeptState, type Range, type Reader, Store } from "../src/index.js";
 import { compareKeys } from "../src/key-id.js";
@@ -54,8 +54,8 @@ function longKey({ length, last }: { readonly length: number; readonly last: num
   return bytes;
 }
 
-test("after any sequence of operations, a store equals a simple list of copies", () => {
-  fc.assert(
+test("after any sequence of operations, a store equals a simple list of copies", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40, size: "max" }), range, (steps, someRange) => {
       const store = new Store();
       const reference = new Snapshots();

@@ -87,12 +87,7 @@ export type DirectoryErrorCode = "bad-file-name" | "gap" | "bad-positions" | "ba
  * - `other-service`: the last signature belongs to another service than the expected one.
  */
 export type TrustErrorCode =
-  | "bad-table"
-  | "no-service"
-  | "not-endorsed"
-  | "pending-node"
-  | "bad-service-status"
-  | "other-service";
+  "bad-table" | "no-service" | "not-endorsed" | "pending-node" | "bad-service-status" | "other-service";
 
 /**
  * The storage refused a call or failed:
@@ -107,13 +102,7 @@ export type TrustErrorCode =
  * - `closed`: the storage has been closed.
  */
 export type StorageErrorCode =
-  | "storage-failed"
-  | "corrupt"
-  | "queue-full"
-  | "committed"
-  | "not-found"
-  | "chunk-full"
-  | "closed";
+  "storage-failed" | "corrupt" | "queue-full" | "committed" | "not-found" | "chunk-full" | "closed";
 
 /**
  * No receipt can be built (docs/spec/ledger.md §9):

@@ -59,7 +59,7 @@ export class History {
 
   consistency(from: number, to = this.entries.length, by: ServiceIdentity = this.#signer.service): Uint8Array {
     const steps = makeConsistencyReceipt(suite, serviceSigner(by), from, to);
-    for (let step = steps.next(); ; ) {
+    for (let step = steps.next(); ;) {
       if (step.done === true) return step.value;
       const { signature } = this.#cover(step.value);
       if (signature === undefined) throw new Error("only a signature covers");

@@ -46,7 +46,7 @@ describe("records", () => {
     ];
     for (const key of keys) expect(ask(`PUT ${pathOf(key)}`, '{"value":1}').status).toBe(200);
     const listed: string[] = [];
-    for (let after: string | null = ""; after !== null; ) {
+    for (let after: string | null = ""; after !== null;) {
       const { records, next } = ask(`GET /records?${new URLSearchParams({ limit: "1", after })}`).json;
       listed.push(records[0].key);
       after = next;

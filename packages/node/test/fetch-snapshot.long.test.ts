@@ -283,7 +283,7 @@ describe("a joiner refuses", () => {
     const bodies: Handler[] = [
       (_, response) => {
         response.writeHead(206, range);
-        // After the client is gone, Node 24 still says "writable" and calls back at once with an
+        // After the client is gone, Node.js still says "writable" and calls back at once with an
         // error.
         const more = (error?: Error | null): void => {
           if (!error && response.writable) response.write(new Uint8Array(65_536), more);

@@ -1,7 +1,7 @@
 /** The codecs that a proof names, where they are hard to know. */
 import { formOf, integer, json, map, rawBytes, tuple, u64, utf8Text } from "@sealane/kv";
 import { utf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { verify } from "../../verify/src/index.js";
 import { typedBytes, typedText } from "../../verify/src/keys/typed-key.js";
@@ -32,7 +32,7 @@ function shop(more = {}) {
   return { service, send, change, check };
 }
 
-test("a verifier encodes a typed key as the codec itself does", () => {
+test("a verifier encodes a typed key as the codec itself does", async () => {
   const leaf = fc.oneof(
     fc.tuple(fc.constant(utf8Text), fc.oneof(fc.string({ unit: "binary" }), fc.constantFrom('"a"', '""', "a\0"))),
     fc.tuple(fc.constant(integer), fc.maxSafeInteger()),
@@ -48,7 +48,7 @@ test("a verifier encodes a typed key as the codec itself does", () => {
     if (form === "json") expect(typedBytes(JSON.stringify(key, null, 1), form, "key")).toEqual(bytes);
     if (Array.isArray(form)) expect(typedText(codec.encodePrefix(key.slice(0, 1)), form, "prefix")).toMatch(/^\[/);
   });
-  fc.assert(property, { numRuns: 1_000 });
+  await fc.assert(property, { numRuns: 1_000 });
 });
 
 test.each(["2026", '{"id":7', '["ada"]'])("%s is no prefix of JSON, because it would miss keys", (text) => {

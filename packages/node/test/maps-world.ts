@@ -4,7 +4,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { map, rawBytes, utf8Text } from "@sealane/kv";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { fromUtf8, utf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { z } from "zod";
 import { type App, defineApp, everyone, RequestError, write } from "../src/app/index.js";
@@ -111,7 +111,7 @@ export class Service {
   /** Follows `next` to the end. */
   all(path: string, field: "entries" | "transactions", parameter: "after" | "from" | "to"): unknown[] {
     const items: unknown[] = [];
-    for (let more = ""; ; ) {
+    for (let more = ""; ;) {
       const { body, status, text } = this.get(path + more);
       expect(status, text).toBe(200);
       items.push(...body[field]);
@@ -121,7 +121,7 @@ export class Service {
   }
 }
 
-export function compareWithModel(numRuns: number): void {
+export async function compareWithModel(numRuns: number): void {
   const key = fc.constantFrom("", "a", "aa", "ab", "b", "ba", "é", "😀");
   const step = fc.record({
     name: fc.constantFrom("notes", "notes", "other"),
@@ -167,5 +167,5 @@ export function compareWithModel(numRuns: number): void {
       }
     },
   );
-  fc.assert(property, { numRuns });
+  await fc.assert(property, { numRuns });
 }

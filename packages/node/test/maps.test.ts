@@ -201,7 +201,7 @@ it("pages have each key once that exists during the whole listing, whatever is w
   const lasting = ["b", "d", "f", "h"];
   service.write("notes", Object.fromEntries([..."abcdefgh"].map((key) => [key, "0"])));
   const listed: string[] = [];
-  for (let after = ""; after !== null; ) {
+  for (let after = ""; after !== null;) {
     const { entries, next } = service.get(`/notes?limit=1&after=${after}`).body;
     const [{ key }] = entries;
     listed.push(key);

@@ -1,14 +1,10 @@
-/**
- * A store behind a proxy, with TLS to one of them. Node.js 24.24 drops a socket with unread bytes,
- * and 24.16 does not. So run the tests on a late Node.js 24 if you change the agents.
- */
+/** A store behind a proxy, with TLS to one of them. */
 import { execFile } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";
 import { createServer } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { program } from "@sealane/tidy/programs";
 import { makeCertificate, serve, startProxy } from "@sealane/tidy/s3";
 import { afterAll, expect, test } from "vitest";
 
@@ -42,7 +38,7 @@ async function read(settings, trusted = CERTIFICATE) {
     NODE_EXTRA_CA_CERTS: trusted,
     ...settings,
   };
-  return (await run(program("node24"), ["--input-type=module", "-e", READER], { env })).stdout;
+  return (await run(process.execPath, ["--input-type=module", "-e", READER], { env })).stdout;
 }
 
 test("the store answers the handshake before the request has its socket", async () => {

@@ -87,7 +87,7 @@ test("the reader yields a page before it reads on, and closes its source", async
 
 test("endless input ends with an error", async () => {
   async function* endless(text: string) {
-    for (const chunk = Buffer.from(text); ; ) yield chunk;
+    for (const chunk = Buffer.from(text); ;) yield chunk;
   }
   await expect(readAuditFile(endless(`${"x".repeat(65_535)}\n`)).next()).rejects.toMatchObject(MALFORMED);
 });
@@ -105,7 +105,7 @@ test("a line is refused as soon as it has more than 64 MiB", async () => {
   let mebibytes = 0;
   async function* endless() {
     yield Buffer.from(auditFileStart(servicePem));
-    for (const chunk = Buffer.alloc(1024 * 1024, "x"); ++mebibytes; ) yield chunk;
+    for (const chunk = Buffer.alloc(1024 * 1024, "x"); ++mebibytes;) yield chunk;
   }
   await expect(readAuditFile(endless()).next()).rejects.toMatchObject({ code: "too-large" });
   expect(mebibytes).toBe(65);

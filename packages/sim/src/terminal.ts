@@ -30,8 +30,7 @@ function print(line: string): void {
   if (!isPrinting) return;
   try {
     // The stream of Node.js does not notice when a file takes only a part of a write.
-    // `bigint` avoids a fault of Node.js 20 (github.com/nodejs/node/issues/51142).
-    if (fstatSync(process.stdout.fd, { bigint: true }).isFile()) writeFileSync(process.stdout.fd, `${line}\n`);
+    if (fstatSync(process.stdout.fd).isFile()) writeFileSync(process.stdout.fd, `${line}\n`);
     else process.stdout.write(`${line}\n`);
   } catch (error) {
     stopPrinting(error as NodeJS.ErrnoException); // these calls throw only errors of the system

@@ -5,7 +5,7 @@
  */
 import { VIEW_MAX } from "@sealane/wire";
 import { type ConsensusMessage, decodeConsensus } from "@sealane/wire/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, afterEach, expect, test } from "vitest";
 import { OutputQueue } from "../../node/src/base/outputs.js";
 import { Peers } from "../../node/src/core/peers/peers.js";
@@ -66,8 +66,8 @@ function forged(header: Uint8Array, with_: Forgery): Uint8Array {
 test.each([
   ["append-entries", ["append-entries"]],
   ["answers and vote requests", ["append-entries-response", "request-vote", "request-vote-response"]],
-])("forged %s do not stop a node or change committed data", (_, kinds) => {
-  fc.assert(
+])("forged %s do not stop a node or change committed data", async (_, kinds) => {
+  await fc.assert(
     fc.property(fc.array(forgery, { minLength: 1, maxLength: 12 }), fc.nat(1_000), (forgeries, seed) => {
       const { cluster } = startCluster(seed, 2);
       const { nodes } = cluster;

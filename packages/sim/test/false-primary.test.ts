@@ -72,7 +72,7 @@ class FalsePrimary {
   }
 
   #drain(): void {
-    for (let output = this.#channel.pollOutput(); output.type !== "wait" && output.type !== "idle"; ) {
+    for (let output = this.#channel.pollOutput(); output.type !== "wait" && output.type !== "idle";) {
       if (output.type === "transmit") this.#transport.send(this.#channel.peer, output.frameType, output.parts);
       output = this.#channel.pollOutput();
     }

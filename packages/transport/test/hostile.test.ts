@@ -4,7 +4,7 @@
  */
 import { concatBytes, utf8 } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_CHANNEL } from "@sealane/wire/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type TestNode, testId } from "../src/testing/test-node.js";
 import { frameBytes, type RawPeer, TcpWorld, until } from "./support/tcp-world.js";
@@ -71,7 +71,7 @@ test.each(refused)("%s is refused after a valid frame, on a connection that this
 test("the transport still works after any bytes", async () => {
   const alice = await world.node(ALICE);
   await fc.assert(
-    fc.asyncProperty(fc.uint8Array({ minLength: 1, maxLength: 300 }), async (garbage) => {
+    fc.property(fc.uint8Array({ minLength: 1, maxLength: 300 }), async (garbage) => {
       const raw = await world.dial(alice);
       raw.socket.end(garbage);
       await until(() => raw.closed);

@@ -1,5 +1,5 @@
 import { isIPv4, isIPv6 } from "node:net";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { formatAddress, parseAddress } from "./address.js";
 
@@ -47,7 +47,7 @@ test.each([
   expect(() => parseAddress(text)).toThrow(expect.objectContaining({ name: "WireError", code: "malformed" }));
 });
 
-test("reads the IP addresses that Node reads", () => {
+test("reads the IP addresses that Node reads", async () => {
   const parts = fc.constantFrom("0", "1", "ffff", "12345", "g", "1.2.3.4", "1.2.3.256", "01.2.3.4", ":", "::", ".", "");
   const texts = fc.array(parts, { minLength: 1, maxLength: 17 }).map((all) => all.join(""));
   const joined = fc.array(parts, { minLength: 6, maxLength: 9 }).map((all) => all.join(":"));
@@ -59,7 +59,7 @@ test("reads the IP addresses that Node reads", () => {
     }
   };
   const example = (text: string): [string] => [text];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(texts, joined, fc.ipV6(), fc.ipV4()), (text) => {
       expect([text, accepts(`[${text}]:1`)]).toEqual([text, isIPv6(text)]);
       if (/^[0-9.]+$/.test(text)) expect([text, accepts(`${text}:1`)]).toEqual([text, isIPv4(text)]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { backoffMs } from "./backoff.js";
 
@@ -10,8 +10,8 @@ test("pauses double from the shortest to the longest", () => {
   expect(pauses(1)).toEqual([200, 400, 800, 1_600, 3_200, 5_000, 5_000]);
 });
 
-test("a pause stays within its range after any number of failures", () => {
-  fc.assert(
+test("a pause stays within its range after any number of failures", async () => {
+  await fc.assert(
     fc.property(
       fc.nat(),
       fc.integer({ min: 1, max: 5_000 }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { base64, borrowedUtf8, concatBytes, equalBytes, fromBase64, fromHex, fromUtf8, hex, utf8 } from "./bytes.js";
 import { WireError } from "./errors.js";
@@ -15,14 +15,14 @@ function codeOf(act: () => unknown): string {
   return "accepted";
 }
 
-test("hex, base64 and UTF-8 agree with the platform's own", () => {
-  fc.assert(
+test("hex, base64 and UTF-8 agree with the platform's own", async () => {
+  await fc.assert(
     fc.property(anyBytes, (bytes) => {
       expect(hex(bytes)).toBe(Buffer.from(bytes).toString("hex"));
       expect(base64(bytes)).toBe(Buffer.from(bytes).toString("base64"));
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: fc.nat(0x10ffff).map((point) => String.fromCodePoint(point)) }), (text) => {
       expect(utf8(text)).toEqual(Uint8Array.from(Buffer.from(text)));
     }),
@@ -38,21 +38,23 @@ test.each([1_025, 1_026, 1_027])("hex and base64 of %i bytes, which take another
   expect([hex(bytes), base64(bytes)]).toEqual([bytes.toString("hex"), bytes.toString("base64")]);
 });
 
-test("decode ∘ encode is the identity for hex, base64 and UTF-8", () => {
-  fc.assert(
+test("decode ∘ encode is the identity for hex, base64 and UTF-8", async () => {
+  await fc.assert(
     fc.property(anyBytes, (bytes) => {
       expect(fromHex(hex(bytes))).toEqual(bytes);
       expect(fromBase64(base64(bytes))).toEqual(bytes);
     }),
   );
-  fc.assert(fc.property(fc.string({ unit: "grapheme" }), (text) => fromUtf8(utf8(text)) === text));
+  await fc.assert(fc.property(fc.string({ unit: "grapheme" }), (text) => fromUtf8(utf8(text)) === text));
 });
 
-test("accepted text is the only text of its bytes", () => {
+test("accepted text is the only text of its bytes", async () => {
   const hexLike = fc.string({ unit: fc.constantFrom("0", "9", "a", "f", "A", "g", " "), maxLength: 8 });
-  fc.assert(fc.property(hexLike, (text) => codeOf(() => fromHex(text)) === "malformed" || hex(fromHex(text)) === text));
+  await fc.assert(
+    fc.property(hexLike, (text) => codeOf(() => fromHex(text)) === "malformed" || hex(fromHex(text)) === text),
+  );
   const base64Like = fc.string({ unit: fc.constantFrom("A", "B", "/", "9", "=", "-", "\n"), maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       base64Like,
       (text) => codeOf(() => fromBase64(text)) === "malformed" || base64(fromBase64(text)) === text,

@@ -5,7 +5,7 @@
  */
 import { WireError } from "./errors.js";
 
-// Both exist in Node and in browsers, but the es2023 library types do not declare them.
+// Both exist in Node and in browsers, but the language's own types do not declare them.
 declare const TextEncoder: new () => {
   encode(text: string): Uint8Array;
   encodeInto(text: string, into: Uint8Array): { readonly written: number };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Reader, Writer } from "./codec.js";
 import { WireError } from "./errors.js";
@@ -20,8 +20,8 @@ test("fields are little-endian and packed", () => {
   ]);
 });
 
-test("a Reader reads what a Writer wrote, with any reserved capacity", () => {
-  fc.assert(
+test("a Reader reads what a Writer wrote, with any reserved capacity", async () => {
+  await fc.assert(
     fc.property(fc.nat(40), u64, bytes, bytes, bytes, (capacity, number, first, second, third) => {
       const writer = new Writer(capacity)
         .u64(number)

@@ -1,5 +1,5 @@
 /** Laws that every binary codec of this package keeps. */
-import fc, { type Arbitrary } from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { concatBytes, hex } from "./bytes.js";
 import {
@@ -23,7 +23,7 @@ import { decodeClientMessage, decodeNodeMessage, encodeClientMessage, encodeNode
 interface Codec {
   readonly name: string;
   /** Encodings of arbitrary messages. */
-  readonly encoded: Arbitrary<Uint8Array>;
+  readonly encoded: fc.Arbitrary<Uint8Array>;
   readonly decode: (bytes: Uint8Array) => unknown;
   /** Encodes what `decode` returned. */
   readonly encode: (decoded: never) => Uint8Array;
@@ -34,13 +34,13 @@ interface Codec {
   readonly acceptedCut?: number;
 }
 
-const bytesOf = (length: number): Arbitrary<Uint8Array> => fc.uint8Array({ minLength: length, maxLength: length });
-const someBytes = (minLength: number): Arbitrary<Uint8Array> => fc.uint8Array({ minLength, maxLength: 40 });
+const bytesOf = (length: number): fc.Arbitrary<Uint8Array> => fc.uint8Array({ minLength: length, maxLength: length });
+const someBytes = (minLength: number): fc.Arbitrary<Uint8Array> => fc.uint8Array({ minLength, maxLength: 40 });
 const u64 = fc.oneof(fc.nat(300), fc.maxSafeNat());
 const someView = fc.oneof(fc.nat(9), fc.nat(VIEW_MAX)).map(view);
 const someSeqno = u64.map(seqno);
 const election = fc.constantFrom<ElectionType>(0, 1);
-const nodeId: Arbitrary<NodeId> = bytesOf(32).map(nodeIdFromBytes);
+const nodeId: fc.Arbitrary<NodeId> = bytesOf(32).map(nodeIdFromBytes);
 const signature = fc.oneof(bytesOf(96), bytesOf(64));
 
 const appendEntries = fc
@@ -60,7 +60,7 @@ const appendEntries = fc
   }));
 /** 0 stands for no round. */
 const round = fc.oneof(fc.constant(0), u64);
-const otherConsensus: Arbitrary<ConsensusMessage> = fc.oneof(
+const otherConsensus: fc.Arbitrary<ConsensusMessage> = fc.oneof(
   fc.record({
     type: fc.constant("append-entries-response" as const),
     view: someView,
@@ -104,7 +104,7 @@ const replies = fc.array(
 
 const exchange = { nonce: bytesOf(32), share: bytesOf(97), certificate: someBytes(1) };
 const trailer = fc.record({ keyId: bytesOf(4), counter: u64.filter((value) => value > 0), tag: bytesOf(16) });
-const handshake: Arbitrary<Uint8Array> = fc.oneof(
+const handshake: fc.Arbitrary<Uint8Array> = fc.oneof(
   fc
     .tuple(fc.record({ initiator: nodeId, responder: nodeId, ...exchange }), signature)
     .map(([fields, end]) => concatBytes(encodeInitUnsigned(fields), end)),
@@ -207,12 +207,12 @@ describe.each(CODECS)("$name", ({ encoded, decode, encode, acceptedCut }) => {
   // `decoded` always comes from `decode` of the same codec.
   const reencode = (decoded: unknown): string => hex(encode(decoded as never));
 
-  test("encoding a decoded message gives the same bytes", () => {
-    fc.assert(fc.property(encoded, (bytes) => reencode(decode(bytes)) === hex(bytes)));
+  test("encoding a decoded message gives the same bytes", async () => {
+    await fc.assert(fc.property(encoded, (bytes) => reencode(decode(bytes)) === hex(bytes)));
   });
 
-  test("any truncation is refused", () => {
-    fc.assert(
+  test("any truncation is refused", async () => {
+    await fc.assert(
       fc.property(encoded, (bytes) => {
         for (let length = 0; length < bytes.length; length++) {
           const cut = accepted(decode, bytes.subarray(0, length));
@@ -224,16 +224,16 @@ describe.each(CODECS)("$name", ({ encoded, decode, encode, acceptedCut }) => {
     );
   });
 
-  test("any trailing byte is refused", () => {
-    fc.assert(
+  test("any trailing byte is refused", async () => {
+    await fc.assert(
       fc.property(encoded, fc.uint8Array({ minLength: 1, maxLength: 31 }), (bytes, behind) => {
         return accepted(decode, concatBytes(bytes, behind)) === undefined;
       }),
     );
   });
 
-  test("a message with a changed byte is refused, or is another valid message", () => {
-    fc.assert(
+  test("a message with a changed byte is refused, or is another valid message", async () => {
+    await fc.assert(
       fc.property(encoded, fc.nat(), fc.integer({ min: 1, max: 255 }), (bytes, at, change) => {
         const changed = bytes.slice();
         const index = at % bytes.length;
@@ -245,12 +245,12 @@ describe.each(CODECS)("$name", ({ encoded, decode, encode, acceptedCut }) => {
     );
   });
 
-  test("arbitrary bytes give a value or a WireError", () => {
+  test("arbitrary bytes give a value or a WireError", async () => {
     const kind = fc.constantFrom(0, 1, 2, 3, 4, 5, 16, 17, 18, 19);
     const behindAKind = fc
       .tuple(kind, fc.uint8Array({ maxLength: 120 }))
       .map(([first, rest]) => concatBytes(Uint8Array.of(first, 0, 0, 0, 0, 0, 0, 0), rest));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fc.uint8Array({ maxLength: 300 }), behindAKind), (bytes) => {
         const decoded = accepted(decode, bytes);
         return decoded === undefined || reencode(decoded).length > 0;
@@ -260,7 +260,7 @@ describe.each(CODECS)("$name", ({ encoded, decode, encode, acceptedCut }) => {
   });
 });
 
-test("arbitrary bytes never give the header of a frame above the limit", () => {
+test("arbitrary bytes never give the header of a frame above the limit", async () => {
   const arbitraryHead = fc
     .tuple(fc.constantFrom<FrameType>(0, 1, 2), nodeId, fc.nat(100_000), fc.nat(83), fc.nat(255))
     .map(([type, sender, payloadBytes, at, value]) => {
@@ -268,7 +268,7 @@ test("arbitrary bytes never give the header of a frame above the limit", () => {
       head[at] = value;
       return head;
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 120 }), arbitraryHead), fc.nat(70_000), (bytes, maxBytes) => {
       try {
         const head = parseFrameHead(bytes, 0, bytes.length, maxBytes);
@@ -282,8 +282,8 @@ test("arbitrary bytes never give the header of a frame above the limit", () => {
   );
 });
 
-test("arbitrary bytes never give a header longer than the payload", () => {
-  fc.assert(
+test("arbitrary bytes never give a header longer than the payload", async () => {
+  await fc.assert(
     fc.property(fc.nat(7), fc.uint8Array({ maxLength: 100 }), (kind, rest) => {
       const payload = concatBytes(Uint8Array.of(kind, 0, 0, 0, 0, 0, 0, 0), rest);
       for (const bytes of [payload, rest]) {

@@ -10,13 +10,7 @@
  * - `malformed`: a text or a document has the wrong form. The message names the field.
  */
 export type WireErrorCode =
-  | "truncated"
-  | "trailing"
-  | "unknown-kind"
-  | "out-of-range"
-  | "too-large"
-  | "utf8"
-  | "malformed";
+  "truncated" | "trailing" | "unknown-kind" | "out-of-range" | "too-large" | "utf8" | "malformed";
 
 /** An error whose `code` tells a program what happened. The message is for people. */
 export class CodedError<Code extends string> extends Error {

@@ -1,6 +1,6 @@
 import { posix, win32 } from "node:path";
 import { inspect } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { formatSetting, isSetting, parseSetting } from "./setting.js";
 
@@ -15,8 +15,8 @@ test("a setting has a key, addresses and a fingerprint, and may lack the key", (
   expect(parseSetting(formatSetting({ addresses, fingerprint }))).toStrictEqual({ addresses, fingerprint });
 });
 
-test("each key that a user may have survives, and needs no quotes", () => {
-  fc.assert(
+test("each key that a user may have survives, and needs no quotes", async () => {
+  await fc.assert(
     fc.property(fc.stringMatching(/^[!-~]{1,255}$/), (key) => {
       const written = formatSetting({ key, addresses: ["a:1"], fingerprint });
       expect(written).toMatch(/^[\w.%:/@-]+$/);

@@ -17,7 +17,7 @@ test("whatever was thrown has a message", () => {
 });
 
 test("a quota that is used up gets its name", () => {
-  // Node.js 20 and 24 throw this error over a quota of Btrfs.
+  // Node.js throws this error over a quota of Btrfs.
   const code = "Unknown system error -122";
   const error = Object.assign(new Error(`${code}: ${code}, open 'a'`), { errno: -122, code, syscall: "open" });
   expect(errorCode(error)).toBe("EDQUOT");

@@ -24,7 +24,7 @@ export async function finish(scene: Scene): Promise<void> {
   world.tell("the faults have ended");
   const mustCommit = needsNoPerson(scene);
   const until = async (isDone: () => Promise<boolean> | boolean): Promise<boolean> => {
-    for (const endMs = time.elapsedMs + (mustCommit ? PROGRESS_MS_MAX : WAITING_MS); time.elapsedMs < endMs; ) {
+    for (const endMs = time.elapsedMs + (mustCommit ? PROGRESS_MS_MAX : WAITING_MS); time.elapsedMs < endMs;) {
       if (await isDone()) return true;
       await time.sleep(LOOK_MS);
     }

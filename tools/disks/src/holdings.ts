@@ -40,7 +40,7 @@ export class Entries {
     return (path, bytes, at) => {
       const first = Number(OPEN_CHUNK.exec(path)?.[1] ?? 0);
       const data = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-      for (let start = at === 0 ? HEADER_BYTES : 0; first > 0 && start + FRAME_BYTES <= bytes.length; ) {
+      for (let start = at === 0 ? HEADER_BYTES : 0; first > 0 && start + FRAME_BYTES <= bytes.length;) {
         const end = start + HEADER_BYTES + data.getUint32(start + 2, true);
         const [seqno, view] = [data.getUint32(start + SEQNO_AT, true), data.getUint32(start + VIEW_AT, true)];
         if (end > bytes.length || seqno < first || seqno !== data.getUint32(start + SECOND_SEQNO_AT, true)) return;

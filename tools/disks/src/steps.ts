@@ -39,7 +39,7 @@ export async function takeStep(scene: Scene): Promise<void> {
 /** Several clients write at once, each one after the other. */
 async function write({ world: { random, tell }, writes }: Scene): Promise<void> {
   const client = async (): Promise<void> => {
-    for (let left = 1 + random.below(4); left > 0 && (await writes.write()); ) left--;
+    for (let left = 1 + random.below(4); left > 0 && (await writes.write());) left--;
   };
   await Promise.all(Array.from({ length: 1 + random.below(4) }, client));
   tell(`${writes.confirmed.length} writes are confirmed, the last one as entry ${writes.confirmed.at(-1)?.id.seqno}`);
@@ -62,7 +62,7 @@ async function comeBack(scene: Scene, machines = scene.machines): Promise<void> 
   for (const machine of machines) scene.background(scene.start(machine));
   const { time } = scene.world;
   const hasPrimary = (): boolean => machines.some(({ node }) => node?.state().role === "primary");
-  for (const endMs = time.elapsedMs + ELECTION_MS; !hasPrimary() && time.elapsedMs < endMs; ) await time.sleep(100);
+  for (const endMs = time.elapsedMs + ELECTION_MS; !hasPrimary() && time.elapsedMs < endMs;) await time.sleep(100);
 }
 
 function kill(scene: Scene): void {

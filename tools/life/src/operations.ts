@@ -141,7 +141,7 @@ async function cutPowerAtEachStep({ service }: Scene): Promise<void> {
   const node = service.anyNode();
   let steps = 0;
   // A node may have written its checkpoint during the write. So one miss does not end this.
-  for (let misses = 0; misses < 2; ) {
+  for (let misses = 0; misses < 2;) {
     await service.write();
     misses = service.world.cutPowerInCheckpoint?.(node, steps) ? 0 : misses + 1;
     if (misses > 0) continue;

@@ -18,8 +18,7 @@ const WORKSPACE = fileURLToPath(new URL("../../..", import.meta.url));
  * These keep no state that a user's own copy would have to share. Most load at each start. `ws` and
  * undici are CommonJS, whose `require` would fail in a module that esbuild makes of a user's program.
  */
-const INLINED =
-  /^(@sealane\/|create-sealane$|@noble\/|@peculiar\/|(zod|cborg|commander|asn1js|pvtsutils|pvutils|tslib|ws|undici)($|\/))/;
+const INLINED = /^(@sealane\/|create-sealane$|@noble\/|@peculiar\/|(zod|cborg|commander|asn1js|ws|undici)($|\/))/;
 /** Modules that the same ones of these entry points need at once share a file. */
 const QUICK = {
   cli: "cli-main",
@@ -86,6 +85,8 @@ function bundleOf(wanted, form) {
     resolve: { mainFields: ["module", "main"] },
     external: (id) => !id.startsWith(".") && !isAbsolute(id) && !INLINED.test(id),
     preserveEntrySignatures: "allow-extension",
+    // An inlined constant leaves a bare import behind, which `usersOfModules` does not see.
+    optimization: { inlineConst: false },
     checks: { ineffectiveDynamicImport: false },
     plugins: [{ name: "own-places", transform: (code, id) => transform(code, id, form) }],
   });

@@ -10,8 +10,8 @@ import { newUser } from "./new-user.js";
 import { folderIn, NEXT_ENV, PRINTED, ROUTE, STRICT, serving, TYPED, writeFiles } from "./users-tools.js";
 
 const TOOLS = [
-  "next@16.5.3 react@19.3.1 react-dom@19.3.1 typescript@5.9.3 @types/node@20.19.43",
-  "publint@0.3.25 @arethetypeswrong/cli@0.18.5",
+  "next@16.5.3 react@19.3.1 react-dom@19.3.1 typescript@5.9.3 @types/node@26.6.13",
+  "publint@0.3.25 @arethetypeswrong/cli@0.18.6",
 ].join(" ");
 const dir = await mkdtemp(join(tmpdir(), "sealane-next-"));
 let project: Shell;

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { ROOT, type Shell, sh, start } from "./machine.js";
 
 /** Only these tests need them, so they are not among the dependencies of a clone. */
-export const TOOLS = "esbuild@0.28.2 vite@8.3.8 vitest@4.1.12 jest@30.5.2";
+export const TOOLS = "esbuild@0.28.2 vite@8.4.6 vitest@5.1.2 jest@30.5.2";
 
 const readme = await readFile(join(ROOT, "README.md"), "utf8");
 export const EXAMPLE = /```js\n(.*?)```/s.exec(readme)[1];

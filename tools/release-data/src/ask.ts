@@ -53,7 +53,7 @@ export async function contentAt(
   headers: Readonly<Record<string, string>> = {},
 ): Promise<unknown> {
   const items: unknown[] = [];
-  for (let from = ""; ; ) {
+  for (let from = ""; ;) {
     const { body } = await ask(server, "GET", path + from, undefined, headers);
     const { error, changes, entries, next } = fieldsOf(body);
     if (error !== undefined) return { error: errorCode(error) };

@@ -53,7 +53,7 @@ async function bundleWith(checkout: string, folder: string, parts: Files, progra
         outDir: folder,
         emptyOutDir: false,
         minify: true,
-        target: "node20",
+        target: "node26",
         rolldownOptions: { input, output: { codeSplitting: false, entryFileNames: `${name}.mjs` } },
       },
     });

@@ -5,9 +5,9 @@ import ts from "typescript-api";
 /** @param conditions - `["source"]` resolves the packages of the workspace to their sources. */
 export function openProgram(files: readonly string[], conditions: readonly string[]): ts.Program {
   const options: ts.CompilerOptions = {
-    target: ts.ScriptTarget.ES2023,
+    target: ts.ScriptTarget.ES2025,
     module: ts.ModuleKind.NodeNext,
-    lib: ["lib.es2023.d.ts", "lib.dom.d.ts"],
+    lib: ["lib.es2025.d.ts", "lib.dom.d.ts"],
     types: ["node"],
     typeRoots: [fileURLToPath(new URL("../node_modules/@types", import.meta.url))],
     customConditions: [...conditions],

@@ -19,7 +19,7 @@ const API_KEY_BYTES = 32;
 const HIDDEN: ReadonlySet<string> = new Set(["forbidden", "unauthenticated"]);
 
 export async function* usersOf(client: Pick<Client, "call">): AsyncGenerator<Entry, void, undefined> {
-  for (let after: string | null = ""; after !== null; ) {
+  for (let after: string | null = ""; after !== null;) {
     const page = parseUsersPage(await client.call("GET /governance/users", { query: { after } }));
     yield* page.users;
     after = page.next;

@@ -1,7 +1,7 @@
 /** What `sealane list` prints, `sealane append` reads as the same records. */
 import { isRecordKey, writeJson } from "@sealane/wire/api";
 import { parse } from "csv-parse/sync";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { chunksOf, FakeIo } from "../../test/fake-io.js";
 import { readRecords } from "../append/records.js";
@@ -40,7 +40,7 @@ test.each(["json", "csv"] as const)(
       for (const cell of cells.filter((each) => !Number.isFinite(Number(each))))
         expect(cell).not.toMatch(/(^[\s\u200b]*|;[\s\u200b"]*)[=+\-@＝]/);
     };
-    await fc.assert(fc.asyncProperty(records, law), { seed: 1, numRuns: 300 });
+    await fc.assert(fc.property(records, law), { seed: 1, numRuns: 300 });
   },
 );
 

@@ -37,7 +37,7 @@ export function entriesOf(contents: Contents, isIn: (path: string) => boolean): 
     if (!isIn(path) || !/^(ledger|tail)_/.test(basename(path)) || bytes.length < HEADER_BYTES) return [];
     const end = Math.min(Number(bytes.readBigUint64LE(0)) || bytes.length, bytes.length);
     const entries: Buffer[] = [];
-    for (let at = HEADER_BYTES; at + HEADER_BYTES <= end; ) {
+    for (let at = HEADER_BYTES; at + HEADER_BYTES <= end;) {
       const next = at + HEADER_BYTES + bytes.readUIntLE(at + 2, 6);
       if (next <= end) entries.push(bytes.subarray(at, next));
       at = next;

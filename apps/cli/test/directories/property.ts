@@ -7,7 +7,7 @@ import { cp, link, lstat, mkdir, readdir, realpath, rm, symlink, utimes, writeFi
 import { dirname, join, relative } from "node:path";
 import { NodeError } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { command, type Ended } from "../fake-io.js";
 import { type Contents, contentsOf, digestsOf, entriesOf, keysOf } from "./contents.js";
@@ -130,7 +130,7 @@ export function testWriters(seed: number, numRuns: number): void {
   const world = new World();
   test.each(Object.entries(WRITERS))("%s changes nothing, or loses nothing", async (name, writer) => {
     const cases = fc.tuple(fc.array(damages, { maxLength: 4 }), fc.constantFrom(...writer.targets));
-    const property = fc.asyncProperty(cases, ([chosen, target]) => check(world, name, writer, chosen, target));
+    const property = fc.property(cases, ([chosen, target]) => check(world, name, writer, chosen, target));
     await fc.assert(property, { seed: seed + name.length, numRuns });
   });
 }

@@ -21,12 +21,12 @@ const PORTS = ["--node-port", "26101", "--api-port", "26201"];
 const SMALL = ["--snapshot-every", "20", "--cache-mb", "1", "--election-timeout", "500ms", "--heartbeat", "50ms"];
 
 /** Each trial has two histories that begin at one copy, and a backup that is restored twice. */
-export function drawSteps(seed, count) {
+export async function drawSteps(seed, count) {
   const any = fc.array(fc.constantFrom("stop", "kill", "copy", "put back", "back up", "restore"), {
     minLength: count,
     maxLength: count,
   });
-  const [[first, second]] = fc.sample(fc.tuple(any, any), { seed, numRuns: 1 });
+  const [[first, second]] = await fc.sample(fc.tuple(any, any), { seed, numRuns: 1 });
   const fork = ["copy", "stop", "put back", "kill"];
   return ["stop", "back up", ...fork, ...first, "restore", ...fork, ...second, "restore", "stop"];
 }

@@ -29,13 +29,7 @@ export function asSentence(text: string): string {
  * to a question.
  */
 export type ConsoleErrorCode =
-  | "cannot-listen"
-  | "bad-secret"
-  | "bad-question"
-  | "wrong-answer"
-  | "refused"
-  | "old-node"
-  | "stopped";
+  "cannot-listen" | "bad-secret" | "bad-question" | "wrong-answer" | "refused" | "old-node" | "stopped";
 
 export class ConsoleError extends CodedError<ConsoleErrorCode> {
   override readonly name = "ConsoleError";

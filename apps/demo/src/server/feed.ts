@@ -140,14 +140,7 @@ export interface MeetingView {
 }
 
 export type ExchangeGroup =
-  | "exchange"
-  | "header"
-  | "forwarded"
-  | "rejected"
-  | "channel"
-  | "role"
-  | "joining"
-  | "repair";
+  "exchange" | "header" | "forwarded" | "rejected" | "channel" | "role" | "joining" | "repair";
 
 /** One row of the list of messages. */
 export interface ExchangeRow {

@@ -38,7 +38,7 @@ export async function strangersAmong(
 ): Promise<{ spans: [first: number, last: number][]; id: number }> {
   const sql = stepSql(await isMigrated(query));
   let step = { isEnd: false, top: from.number === 0 ? ID_MIN : `${from.id}`, suspects: "{}" };
-  for (let [number, isLooking] = [from.number, true]; !step.isEnd && (isLooking || step.suspects !== "{}"); ) {
+  for (let [number, isLooking] = [from.number, true]; !step.isEnd && (isLooking || step.suspects !== "{}");) {
     signal.throwIfAborted();
     const next: number = isLooking ? Math.min(last, number + STEP_EVENTS) : number + STEP_EVENTS;
     const [row] = await query<typeof step>(sql, number, next, step.top, step.suspects, isLooking);

@@ -65,7 +65,7 @@ async function* idsOf({ query, signal }: OpenLog, subject: Subject, tag: string)
     for (const { id } of found) if (id < firstWaiting) ids.push(id);
   }
   yield ids.sort((a, b) => a - b);
-  for (let first: number | null = firstWaiting; first !== null; ) {
+  for (let first: number | null = firstWaiting; first !== null;) {
     signal.throwIfAborted();
     const [step]: readonly { ids: number[]; next: number | null }[] = await query(
       `select least((select min(id) from events where id >= $2::bigint)

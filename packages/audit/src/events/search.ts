@@ -84,7 +84,7 @@ export async function* search<More>(
   const columns = ["n.number", "n.id", sql.columns].filter(Boolean).join(", ");
   const event = clues === undefined ? UNPACKED_EVENT : EVENT;
   const select = (source: string) => `select ${columns} from ${source}, ${event} where ${where} order by 1`;
-  for (let first = 1, most = INDEXED_EVENTS_MAX; first <= last; ) {
+  for (let first = 1, most = INDEXED_EVENTS_MAX; first <= last;) {
     const range = [first, Math.min(last, first + most - 1)];
     const [step] = clues === undefined ? [] : await query<Step>(stepSql(clues), ...range, ...values);
     const end = step?.end ?? Math.min(last, first + SEARCH_EVENTS_MAX - 1);

@@ -8,7 +8,7 @@ import type { Stored } from "./event.js";
 
 /** Yields one event for each number from `first` to `last`, or until the log ends. */
 export async function* storedFrom(query: Query, first: number, last: number): AsyncGenerator<Stored, void> {
-  for (let next = first; next <= last; ) {
+  for (let next = first; next <= last;) {
     const end = Math.min(last, next + BATCH_EVENTS_MAX - 1);
     const batches = await query<{ last: number; ids: (number | null)[] }>(
       "select last, ids from batches where last between $1::bigint and $2::bigint order by last",

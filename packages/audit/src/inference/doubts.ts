@@ -68,7 +68,7 @@ export async function nameDoubts(
 function withPartners(leads: readonly Match[], chosen: Findings["chosen"], pairs: Ownerless<Match>["pairs"]): Match[] {
   const going = new Set([...chosen.keys()].map(({ id }) => id));
   for (const { id } of leads) going.delete(id);
-  for (let count = 0; count !== going.size; ) {
+  for (let count = 0; count !== going.size;) {
     count = going.size;
     for (const pair of pairs) if (!pair.every((id) => going.has(id))) for (const id of pair) going.delete(id);
   }

@@ -98,7 +98,7 @@ function hiddenAmong(
 ): Reference[] {
   const isHidden = ({ goal, sources }: Reference): boolean =>
     sources.some((each) => isAmong(each, unknown) || (isAmong(each, visited) && (each.wasOmitted || goal.wasOmitted)));
-  for (let known = -1; known < unknown.size; ) {
+  for (let known = -1; known < unknown.size;) {
     known = unknown.size;
     for (const { goal } of references.filter(isHidden))
       if (!hasOwners(kinds, goal, kind)) for (const { id } of goal.tables) unknown.add(id);

@@ -48,7 +48,7 @@ export async function ownerlessBeside<Own extends Event>(
   const tags = new Map<string, ReadonlyMap<number | null, TagEvents>>();
   const known = { tags, timelines, halves, breaks: new Set<number>(), own: new Set(own.map(({ id }) => id)) };
   // A row gets another tag when its key changes, so each round can lead to more tags.
-  for (let fresh: Event[] = borders.map(({ event }) => event); ; ) {
+  for (let fresh: Event[] = borders.map(({ event }) => event); ;) {
     await readHalves(fresh);
     const wanted = fresh.flatMap((event) => [tagsOf(event), halves.get(event.id)?.tag ?? []].flat());
     const unread = [...new Set(wanted)].filter((tag) => !tags.has(tag));

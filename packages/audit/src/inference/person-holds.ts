@@ -154,7 +154,7 @@ async function followRows(log: OpenLog, kinds: Kinds, last: number, references: 
  */
 async function followKeys({ query, slowQuery }: OpenLog, kinds: Kinds, last: number, reaches: readonly Reach[]) {
   const linksOf = await readLinks(slowQuery, kinds);
-  for (let known = 0; known < reaches.flatMap(({ keys }) => keys).length; ) {
+  for (let known = 0; known < reaches.flatMap(({ keys }) => keys).length;) {
     const keys = reaches.flatMap((reach) => reach.keys);
     const all = keys.map(({ value }) => value);
     const sql = { columns: factsSql(kinds), where: mayLinkSql(kinds), clues: linkClues(kinds, soughtFor(kinds, keys)) };

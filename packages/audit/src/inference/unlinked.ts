@@ -38,7 +38,7 @@ export async function nameUnlinked(
       goals.set(table, goals.get(table) ?? false);
     const references = withoutOwners(kinds, all, kind);
     const reached = new Set(own.map(({ id }) => id));
-    for (let known = 0; known < reached.size; ) {
+    for (let known = 0; known < reached.size;) {
       known = reached.size;
       for (const { goal, sources } of references) {
         const leading = sources.filter((source) => isAmong(source, reached));

@@ -25,7 +25,7 @@ export async function nameUnreadable<Own extends Facts>(
     and array[encode(e.from_tag, 'hex'), encode(e.to_tag, 'hex')] && array(select json_array_elements_text($3::json))`;
   const sql = { columns: factsSql(kinds), where, clues: { tags: textsSql("$3") } };
   // A row gets another tag when its key changes.
-  for (let known = 0; known < tags.size; ) {
+  for (let known = 0; known < tags.size;) {
     known = tags.size;
     for await (const found of search<Facts>(query, last, sql, [...tags], oldColumnsOf(kinds))) {
       for (const event of found.filter((each) => claimsOn(kinds, each, person).some(({ isLinked }) => isLinked))) {

@@ -75,7 +75,7 @@ export async function repeat(
   signal: AbortSignal,
   onError: (error: unknown) => void,
 ): Promise<void> {
-  for (let pauseMs = everyMs; !signal.aborted; ) {
+  for (let pauseMs = everyMs; !signal.aborted;) {
     try {
       await work();
       pauseMs = everyMs;

@@ -81,7 +81,7 @@ async function* digestsAfter(query: Query, agreed: number): AsyncGenerator<Reado
 
 async function* storedAfter(query: Query, agreed: number): AsyncGenerator<Stored> {
   yield* storedFrom(query, agreed + 1, await numberedIn(query));
-  for (let last: number | undefined = 0; last !== undefined; ) {
+  for (let last: number | undefined = 0; last !== undefined;) {
     const found: readonly Found[] = await query<Found>(WAITING, last + 1);
     for await (const events of storedAt(query, found)) yield* events;
     last = found.at(-1)?.id;

@@ -77,7 +77,7 @@ export async function declareRestore(log: OpenLog, options: Note & DryRun): Prom
 async function dropIndex({ query, signal }: OpenLog): Promise<void> {
   const sql = `select first, drop_parts(first, first)
     from (select first from index_parts where first > $1::bigint order by first limit 1) as part`;
-  for (let first: number | undefined = 0; first !== undefined; ) {
+  for (let first: number | undefined = 0; first !== undefined;) {
     signal.throwIfAborted();
     const [part]: readonly { first: number }[] = await query(sql, first);
     first = part?.first;

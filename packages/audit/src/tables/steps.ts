@@ -23,7 +23,7 @@ export async function* stepsOf<Row>(
   call: string,
   ...values: unknown[]
 ): AsyncGenerator<Row & Step & { readonly size: number }, void> {
-  for (let [size, successes] = [STEP_MAX, 0]; ; ) {
+  for (let [size, successes] = [STEP_MAX, 0]; ;) {
     signal.throwIfAborted();
     // A condition without a column is evaluated before the call.
     const sql = `select * from ${call} where (select set_config('${STEP_SETTING}',

@@ -21,7 +21,7 @@ const SWEEP_STEPS_MAX = 100;
 export async function mend({ query, signal }: OpenLog, tries = 1): Promise<void> {
   const failures: unknown[] = [];
   // A new table can have children of its own.
-  for (const done = new Set<string>(); ; ) {
+  for (const done = new Set<string>(); ;) {
     const chores = await query<{ which: number | null; rel: string | null }>("select * from find_chores()");
     const fresh = chores.filter((chore) => !done.has(JSON.stringify(chore)));
     if (fresh.length === 0) break;

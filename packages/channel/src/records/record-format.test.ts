@@ -3,7 +3,7 @@ import { nativeSuite } from "@sealane/crypto/native";
 import { concatBytes } from "@sealane/wire";
 import { decodeRecordTrailer, encodeRecordTrailer } from "@sealane/wire/channel";
 import { FRAME_CONSENSUS, FRAME_FORWARDED } from "@sealane/wire/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { RECORDS_MAX } from "../limits.js";
 import { ReceiveKey } from "./receive-key.js";
@@ -33,8 +33,8 @@ function openAt(key: ReceiveKey, headerBytes: number, payload: Uint8Array): Retu
 }
 
 describe("RECORD_FORMAT", () => {
-  it("writes the same trailer as wire, and reads it back", () => {
-    fc.assert(
+  it("writes the same trailer as wire, and reads it back", async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 4, maxLength: 4 }),
         counters,
@@ -56,8 +56,8 @@ describe("RECORD_FORMAT", () => {
     );
   });
 
-  it("makes the documented nonce for every counter", () => {
-    fc.assert(
+  it("makes the documented nonce for every counter", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 12, maxLength: 12 }), counters, (iv, counter) => {
         const nonce = new Uint8Array(12);
         RECORD_FORMAT.writeNonce(nonce, iv, counter);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { ReplayWindow } from "./replay-window.js";
 
@@ -22,9 +22,9 @@ const accept =
     return true;
   };
 
-it("accepts the same counters as a set without a limit, with duplicates, gaps and jumps", () => {
+it("accepts the same counters as a set without a limit, with duplicates, gaps and jumps", async () => {
   const step = fc.oneof(fc.integer({ min: -80, max: 40 }), fc.integer({ min: -700, max: 700 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(1, 32, 64, 512), fc.array(step, { maxLength: 200 }), (records, steps) => {
       const window = new ReplayWindow(records);
       const fast = accept(window);

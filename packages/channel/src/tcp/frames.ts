@@ -60,11 +60,7 @@ export interface Piece {
 
 /** The plaintext of a record. */
 export type Frame =
-  | Hello
-  | Welcome
-  | Piece
-  | ({ readonly kind: "ack" } & Progress)
-  | { readonly kind: "ask" | "close" | "abort" };
+  Hello | Welcome | Piece | ({ readonly kind: "ack" } & Progress) | { readonly kind: "ask" | "close" | "abort" };
 
 export function costOf(messageBytes: number): number {
   return messageBytes + MESSAGE_OVERHEAD_BYTES;

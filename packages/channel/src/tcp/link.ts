@@ -301,7 +301,7 @@ export class Link {
   #drain(): void {
     if (this.#secured === undefined) return;
     const { channel } = this.#secured;
-    for (let output = channel.pollOutput(); output.type !== "wait" && output.type !== "idle"; ) {
+    for (let output = channel.pollOutput(); output.type !== "wait" && output.type !== "idle";) {
       if (output.type === "transmit") {
         for (const part of output.parts) this.#socket.send(FRAME_CHANNEL, [part], part.length);
       } else if (output.type === "established" && output.rekeyed) {

@@ -236,7 +236,7 @@ function take(world: World, state: State, index: number, { progress, sent, story
 /** Lets the sessions with the corrupted node take every step they can (reduction 1 above). */
 function saturate(world: World, from: State): State {
   let state = from;
-  for (let isChanging = true; isChanging; ) {
+  for (let isChanging = true; isChanging;) {
     isChanging = false;
     for (const [index, session] of world.sessions.entries()) {
       const progress = state.progress[index];

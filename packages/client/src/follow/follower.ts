@@ -103,7 +103,7 @@ export class Follower {
   async run(target: Target): Promise<void> {
     const { signal } = this.#options;
     try {
-      for (let isDone = false; !isDone; )
+      for (let isDone = false; !isDone;)
         isDone = await this.#follow(target).catch((error: unknown) => this.#pauseAfter(error));
     } catch (error) {
       if (signal?.aborted === true && error instanceof ClientError && error.code === "aborted") return;

@@ -33,7 +33,7 @@ export class LogNotices {
 
   /** Reads the notices that have come since the last call. @throws {ClientError} `too-large`. */
   async catchUp(): Promise<void> {
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const query = { ...this.#query, after: this.#after };
       const answer = await this.#client.call("GET /events", { ...this.#call, query }).catch(explainNoEvents);
       const { events, next } = parseEventsPage(answer);

@@ -75,7 +75,7 @@ function ownLogOf(client: Caller, call: CallOptions, standing?: ReturnType<typeo
 async function round(client: Caller, call: CallOptions): Promise<string | undefined> {
   const { timeoutMs = ROUND_MS_DEFAULT } = call;
   const query = { id: randomUUID() };
-  for (const untilMs = realClock.nowMs() + timeoutMs; realClock.nowMs() < untilMs; ) {
+  for (const untilMs = realClock.nowMs() + timeoutMs; realClock.nowMs() < untilMs;) {
     const { isDone, problem } = Round(await client.call("GET /node/checkpoints/round", { ...call, query }));
     if (isDone) return problem && safeText(problem);
   }
@@ -86,7 +86,7 @@ function filesOf(client: Caller, call: CallOptions): LogSource {
   return {
     async read(path, bytesMax = 0) {
       const pieces: Uint8Array[] = [];
-      for (let offset = 0; offset <= Math.max(bytesMax, FILE_BYTES_DEFAULT); ) {
+      for (let offset = 0; offset <= Math.max(bytesMax, FILE_BYTES_DEFAULT);) {
         const query = { path, offset: `${offset}` };
         const { base64, hasMore } = Piece(await client.call("GET /node/checkpoints/file", { ...call, query }));
         if (base64 === undefined) return undefined;

@@ -37,7 +37,7 @@ export class Spool {
   async *read(): AsyncGenerator<Uint8Array, void> {
     throwIfAborted(this.#signal);
     yield* this.#parts;
-    for (let at = 0; this.#file !== undefined; ) {
+    for (let at = 0; this.#file !== undefined;) {
       throwIfAborted(this.#signal);
       const { buffer, bytesRead } = await this.#file.read(new Uint8Array(READ_BYTES), 0, READ_BYTES, at).catch(explain);
       if (bytesRead === 0) return;

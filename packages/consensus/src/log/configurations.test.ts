@@ -1,5 +1,5 @@
 import { type NodeId, type Seqno, seqno } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ascending, Configurations, quorum } from "./configurations.js";
 
@@ -62,10 +62,10 @@ describe("Configurations", () => {
     expect(new Configurations().everyQuorum(() => true)).toBe(false);
   });
 
-  test("agreedSeqno is the highest seqno that a majority of each configuration has reached", () => {
+  test("agreedSeqno is the highest seqno that a majority of each configuration has reached", async () => {
     const set = fc.uniqueArray(fc.constantFrom(...ids("abcdefg")), { minLength: 1 });
     const reach = fc.array(fc.nat(9), { minLength: 7, maxLength: 7 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(set, { minLength: 1, maxLength: 3 }), reach, (sets, reached) => {
         const configurations = new Configurations(sets.map((nodes, index) => ({ seqno: seqno(index + 1), nodes })));
         const of = (node: NodeId): Seqno => seqno(reached["abcdefg".indexOf(node)] ?? 0);

@@ -1,12 +1,12 @@
 import { seqno } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EntrySizes, SIZED_BYTES_MIN } from "./entry-sizes.js";
 
 const sizes = fc.array(fc.nat(50), { maxLength: 20 });
 
-test("between sums the sizes in (after, to]", () => {
-  fc.assert(
+test("between sums the sizes in (after, to]", async () => {
+  await fc.assert(
     fc.property(sizes, fc.nat(5), fc.nat(25), fc.nat(25), (list, base, a, b) => {
       const known = new EntrySizes(seqno(base + list.length), list);
       const after = base + Math.min(a, b);
@@ -18,8 +18,8 @@ test("between sums the sizes in (after, to]", () => {
   );
 });
 
-test("fitting returns as many entries as the limit allows, and at least one", () => {
-  fc.assert(
+test("fitting returns as many entries as the limit allows, and at least one", async () => {
+  await fc.assert(
     fc.property(sizes, fc.integer({ min: 1, max: 20 }), fc.nat(100), (list, start, bytesMax) => {
       const known = new EntrySizes(seqno(list.length), list);
       const end = known.fitting(seqno(start), seqno(20), bytesMax);

@@ -59,7 +59,7 @@ export class EntrySizes {
     const half = seqno(this.#base + Math.ceil(this.#totals.length / 2));
     if (this.between(half, to) < SIZED_BYTES_MIN) return;
     let base = half;
-    for (let high = to; base < high; ) {
+    for (let high = to; base < high;) {
       const middle = seqno(base + Math.ceil((high - base) / 2));
       if (this.between(middle, to) >= SIZED_BYTES_MIN) base = middle;
       else high = seqno(middle - 1);

@@ -1,5 +1,5 @@
 import { type Seqno, seqno, type View, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ViewHistory } from "./view-history.js";
 
@@ -55,9 +55,9 @@ describe("ViewHistory", () => {
     expect(history.firstOutside(view(3), seqno(5), seqno(5))).toBeUndefined();
   });
 
-  test("agrees with the list that CCF writes, after any changes", () => {
+  test("agrees with the list that CCF writes, after any changes", async () => {
     const step = fc.record({ ahead: fc.nat(4), views: fc.nat(3), back: fc.option(fc.nat(6), { freq: 4 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 30 }), (steps) => {
         const history = new ViewHistory();
         const listed = new ListedHistory();
@@ -83,11 +83,11 @@ describe("ViewHistory", () => {
 });
 
 describe("lastUpTo", () => {
-  test("finds the last entry up to a limit with a view that is not later", () => {
+  test("finds the last entry up to a limit with a view that is not later", async () => {
     const starts = fc
       .uniqueArray(fc.integer({ min: 1, max: 30 }), { maxLength: 6 })
       .map((list) => list.sort((a, b) => a - b));
-    fc.assert(
+    await fc.assert(
       fc.property(starts, fc.nat(8), fc.nat(40), (list, of, limit) => {
         const history = ViewHistory.from(list.map((from, index) => start(index + 1, from)));
         let expected = limit;
@@ -97,9 +97,9 @@ describe("lastUpTo", () => {
     );
   });
 
-  test("two logs find their common part in at most one round trip for each view", () => {
+  test("two logs find their common part in at most one round trip for each view", async () => {
     const branch = fc.array(fc.record({ entries: fc.integer({ min: 1, max: 4 }), skip: fc.nat(2) }), { maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 5 }), branch, branch, fc.boolean(), (common, a, b, odd) => {
         const left = log(common, a, odd ? 0 : 1);
         const right = log(common, b, odd ? 1 : 0);

@@ -44,7 +44,7 @@ export class Owners {
   }
 
   run(electionTimeouts: number): void {
-    for (const endMs = this.nowMs + electionTimeouts * ELECTION_TIMEOUT_MS; this.nowMs < endMs; ) {
+    for (const endMs = this.nowMs + electionTimeouts * ELECTION_TIMEOUT_MS; this.nowMs < endMs;) {
       const waits = [...this.nodes.values()].map(({ tickMs }) => tickMs);
       this.nowMs = Math.max(this.nowMs + 1, this.#due.length > 0 ? 0 : Math.min(endMs, ...waits));
       for (const action of this.#due.splice(0)) action();

@@ -15,7 +15,7 @@ import { BIT_STRING, BOOLEAN, INTEGER, OCTET_STRING, SET } from "./der-reader.js
 import { PURPOSE } from "./fields.js";
 import { addressBytes, parseHost } from "./host.js";
 
-// It exists in Node and in every browser, but the es2023 library types do not know it.
+// It exists in Node and in every browser, but the language's own types do not know it.
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 /** The limit `ub-common-name` of RFC 5280, Appendix A.1. A node id has exactly 64 characters. */

@@ -27,7 +27,7 @@ export interface Extensions {
 /** Changes `found`, which has the values for a certificate without extensions. */
 export function readExtensions(explicit: DerReader, found: Extensions): void {
   const seen = new Set<string>();
-  for (const list = explicit.enter(SEQUENCE); !list.isAtEnd; ) {
+  for (const list = explicit.enter(SEQUENCE); !list.isAtEnd;) {
     const extension = list.enter(SEQUENCE);
     const idBytes = extension.contents(OBJECT_ID);
     const isCritical = readFlag(extension);
@@ -81,7 +81,7 @@ const KNOWN: Readonly<Record<string, KnownExtension>> = {
     name: "extendedKeyUsage",
     read: (value, found) => {
       const purposes: string[] = [];
-      for (const list = value.enter(SEQUENCE); !list.isAtEnd; ) purposes.push(hex(list.contents(OBJECT_ID)));
+      for (const list = value.enter(SEQUENCE); !list.isAtEnd;) purposes.push(hex(list.contents(OBJECT_ID)));
       found.isForConnections = purposes.some((purpose) => CONNECTION_PURPOSES.includes(purpose));
     },
   },
@@ -97,7 +97,7 @@ function readAlternativeNames(value: DerReader, found: Extensions): void {
   const hosts: string[] = [];
   const otherNames: string[] = [];
   const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
-  for (const list = value.enter(SEQUENCE); !list.isAtEnd; ) {
+  for (const list = value.enter(SEQUENCE); !list.isAtEnd;) {
     const { tag } = list;
     const name = list.contents(tag);
     if (name.length === 0) continue;

@@ -153,7 +153,7 @@ function readName(rdns: DerReader): { readonly whole: string; readonly commonNam
   const parts: string[][] = [];
   while (!rdns.isAtEnd) {
     const part: string[] = [];
-    for (const rdn = rdns.enter(SET); !rdn.isAtEnd; ) {
+    for (const rdn = rdns.enter(SET); !rdn.isAtEnd;) {
       const attribute = rdn.enter(SEQUENCE);
       const type = hex(attribute.contents(OBJECT_ID));
       const { tag } = attribute;

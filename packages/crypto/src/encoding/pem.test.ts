@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { pemDecode, pemEncode } from "./pem.js";
 
 const LABEL = "CERTIFICATE";
 
-test("decode ∘ encode is the identity", () => {
-  fc.assert(
+test("decode ∘ encode is the identity", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       expect(pemDecode(LABEL, pemEncode(LABEL, bytes))).toEqual(Uint8Array.from(bytes));
     }),

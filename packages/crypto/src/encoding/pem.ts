@@ -6,7 +6,7 @@
 
 import { CryptoError } from "../errors.js";
 
-// Both exist in Node and in every browser, but the es2023 library types do not know them.
+// Both exist in Node and in every browser, but the language's own types do not know them.
 declare const atob: (text: string) => string;
 declare const btoa: (binary: string) => string;
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { nobleCurve } from "../suites/noble-curves.js";
 import { CURVES } from "./curves.js";
@@ -14,7 +14,7 @@ function attempt(convert) {
 
 test.each(CURVES.map(({ curve }) => nobleCurve(curve)))(
   "DER signatures on $curve are those of noble",
-  ({ curve, fieldBytes, noble }) => {
+  async ({ curve, fieldBytes, noble }) => {
     const n = noble.Point.Fn.ORDER;
     const bits = fc.integer({ min: 0, max: 8 * fieldBytes }).chain((count) => fc.bigInt(0n, 2n ** BigInt(count) - 1n));
     const scalar = fc.oneof(bits, fc.constantFrom(0n, 1n, 127n, 128n, n - 1n, n, n + 1n));
@@ -36,6 +36,6 @@ test.each(CURVES.map(({ curve }) => nobleCurve(curve)))(
       const expected = attempt(() => noble.Signature.fromBytes(changed, "der").toBytes("compact"));
       expect(attempt(() => signatureFromDer(changed, curve))).toEqual(expected);
     });
-    fc.assert(property, { numRuns: 2_000 });
+    await fc.assert(property, { numRuns: 2_000 });
   },
 );

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Curve } from "../suite.js";
 import { nativeSuite } from "../suites/native-suite.js";
@@ -20,8 +20,8 @@ describe.each([
       return bytes;
     });
 
-  test("from ∘ to is the identity, whatever the lengths of r and s", () => {
-    fc.assert(
+  test("from ∘ to is the identity, whatever the lengths of r and s", async () => {
+    await fc.assert(
       fc.property(part, part, (r, s) => {
         const raw = Uint8Array.of(...r, ...s);
         expect(signatureFromDer(signatureToDer(raw), curve)).toEqual(raw);

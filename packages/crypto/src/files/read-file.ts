@@ -50,7 +50,7 @@ async function readUpTo(path: string, bytesMax: number): Promise<Uint8Array> {
     // Pipes and devices have no size.
     const buffer = new Uint8Array(CHUNK_BYTES);
     const chunks: Uint8Array[] = [];
-    for (let total = 0; total <= bytesMax; ) {
+    for (let total = 0; total <= bytesMax;) {
       const { bytesRead } = await file.read(buffer, 0, buffer.length, null);
       if (bytesRead === 0) return concat(chunks);
       chunks.push(buffer.slice(0, bytesRead));

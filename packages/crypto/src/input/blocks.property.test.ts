@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createServiceIdentity, endorse } from "../certificates/certificate-create.js";
 import { pemEncode } from "../encoding/pem.js";
@@ -44,14 +44,14 @@ function written(style: typeof styles extends fc.Arbitrary<infer T> ? T : never,
   return style.encode(style.before + lines.join(style.lineEnd) + style.after);
 }
 
-test("any way to write a key and its chain, in any order, gives the same key and chain", () => {
+test("any way to write a key and its chain, in any order, gives the same key and chain", async () => {
   const blocks: [string, Uint8Array][] = [
     ["CERTIFICATE", node],
     ["CERTIFICATE", service.certificate],
     ["X509 CERTIFICATE", node],
     ["PRIVATE KEY", pkcs8],
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(styles, fc.shuffledSubarray(blocks, { minLength: blocks.length }), (style, shuffled) => {
       const input = written(style, shuffled);
       expect(readChain(input).map((der) => pemEncode("X", der))).toEqual(
@@ -72,7 +72,7 @@ test("paths do not look like keys", () => {
   }
 });
 
-test("a changed input gives a result or an InputError, and nothing else", () => {
+test("a changed input gives a result or an InputError, and nothing else", async () => {
   const samples = [
     node,
     pkcs8,
@@ -92,7 +92,7 @@ test("a changed input gives a result or an InputError, and nothing else", () => 
     minLength: 1,
     maxLength: 3,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...samples), edits, (sample, changes) => {
       const bytes = [...sample];
       for (const [at, removed, added] of changes) bytes.splice(at % bytes.length, removed, ...added);

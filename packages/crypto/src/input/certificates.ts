@@ -88,7 +88,7 @@ function certificatesOf({ label, der }: Block): Uint8Array[] {
       info.contents(OBJECT_ID);
       const signed = info.enter(FIRST).enter(SEQUENCE);
       for (const tag of [INTEGER, SET, SEQUENCE]) signed.contents(tag);
-      for (const list = signed.enter(FIRST); !list.isAtEnd; ) found.push(list.element(SEQUENCE));
+      for (const list = signed.enter(FIRST); !list.isAtEnd;) found.push(list.element(SEQUENCE));
     }
     for (const certificate of found) partsOf(certificate);
   } catch (cause) {

@@ -9,14 +9,7 @@
  * - `wrong-passphrase`: the passphrase does not open the key.
  */
 export type InputErrorCode =
-  | "unreadable"
-  | "too-large"
-  | "not-text"
-  | "damaged"
-  | "wrong-kind"
-  | "ambiguous"
-  | "encrypted"
-  | "wrong-passphrase";
+  "unreadable" | "too-large" | "not-text" | "damaged" | "wrong-kind" | "ambiguous" | "encrypted" | "wrong-passphrase";
 
 /**
  * What a person supplied cannot be used. The message is made to follow the name of the input and a

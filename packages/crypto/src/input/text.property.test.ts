@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeText, decodeTextStream } from "./text.js";
 
@@ -30,7 +30,7 @@ test("every encoding of a text, cut anywhere, gives that text", async () => {
   const texts = fc.string({ unit: fc.constantFrom(..."a \r\nëĀ€\uFEFF𝄞") }).map((text) => `{${text}`);
   const marks = fc.constantFrom("", "\uFEFF");
   await fc.assert(
-    fc.asyncProperty(texts, marks, fc.constantFrom(...ENCODERS), chunkSizes, async (text, mark, encode, sizes) => {
+    fc.property(texts, marks, fc.constantFrom(...ENCODERS), chunkSizes, async (text, mark, encode, sizes) => {
       expect(decodeText(encode(mark + text))).toBe(text);
       expect(await streamed(encode(mark + text), sizes)).toEqual({ text });
     }),

@@ -1,16 +1,12 @@
-/** ML-KEM-1024 of OpenSSL, which `node:crypto` has from Node.js 24.7 on. */
-import { createPublicKey, type KeyObject } from "node:crypto";
+/** ML-KEM-1024 of OpenSSL, through `node:crypto`. */
+import { createPublicKey } from "node:crypto";
 import { checkMlKemKey, type MlKem, mlKemKeyPair } from "./ml-kem.js";
 
 /** The SubjectPublicKeyInfo of a key, up to its raw bytes. */
 const SPKI_HEAD = Buffer.from("30820632300b06096086480165030404030382062100", "hex");
 
-/** The types of Node.js 20 lack these functions. */
-interface KemFunctions {
-  generateKeyPairSync(type: "ml-kem-1024"): { readonly publicKey: KeyObject; readonly privateKey: KeyObject };
-  encapsulate(publicKey: KeyObject): { readonly sharedKey: Buffer; readonly ciphertext: Buffer };
-  decapsulate(privateKey: KeyObject, ciphertext: Uint8Array): Buffer;
-}
+/** Other runtimes may lack them, so an import by name could fail. */
+type KemFunctions = Pick<typeof import("node:crypto"), "generateKeyPairSync" | "encapsulate" | "decapsulate">;
 
 let tried: { readonly mlKem: MlKem | undefined } | undefined;
 

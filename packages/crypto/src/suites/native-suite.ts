@@ -190,7 +190,7 @@ function privateObject(pkcs8: Uint8Array): KeyObject {
 
 function keyPairFrom(curve: Curve, key: KeyObject): KeyPair {
   const publicObject = createPublicKey(key);
-  // Exporting a JWK would be 100 times as fast, but can hang in Node 20: it locks the key while it
+  // Exporting a JWK would be 100 times as fast, but has hung in Node.js: it locks the key while it
   // makes the strings. A garbage collection in that moment may wait for the same lock for ever.
   const spki = plain(publicObject.export({ format: "der", type: "spki" }));
   const point = spki.slice(spki.length - curveFacts(curve).pointBytes);

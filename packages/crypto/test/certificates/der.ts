@@ -51,7 +51,7 @@ export function contentOf(element: Uint8Array): Uint8Array {
 /** Returns the elements inside a constructed one. */
 export function elementsOf(element: Uint8Array): readonly Uint8Array[] {
   const elements: Uint8Array[] = [];
-  for (let rest = contentOf(element); rest.length > 0; ) {
+  for (let rest = contentOf(element); rest.length > 0;) {
     const end = headBytes(rest) + contentBytes(rest);
     elements.push(rest.subarray(0, end));
     rest = rest.subarray(end);

@@ -133,7 +133,7 @@ export class PageCache {
 
   /** Returns to the bound. Pages that the disk refuses stay. */
   trim(): void {
-    for (let skips = 0; this.#bytes > this.#bytesMax && skips < TRIM_SKIPS_MAX; ) {
+    for (let skips = 0; this.#bytes > this.#bytesMax && skips < TRIM_SKIPS_MAX;) {
       this.#hand = (this.#hand + 1) & (this.#buckets.length - 1);
       for (let page = this.#buckets[this.#hand], next = page?.next; page; page = next, next = page?.next) {
         if (page.wasUsed || this.locked?.has(page.slot) === true) page.wasUsed = false;

@@ -1,5 +1,5 @@
 import { seqno, utf8, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { childAt, countOf, levelOf, PAGE_BYTES, usedBytes, valuePageAt } from "./page.js";
 import { EMPTY, type PageChanges, Pages } from "./pages.js";
@@ -59,7 +59,7 @@ class World {
   }
 }
 
-test("a tree with many levels keeps its order, and uses exactly the pages that it holds", () => {
+test("a tree with many levels keeps its order, and uses exactly the pages that it holds", async () => {
   const step = fc.record({
     from: fc.nat(3_000),
     count: fc.nat(700),
@@ -68,7 +68,7 @@ test("a tree with many levels keeps its order, and uses exactly the pages that i
     bytes: fc.constantFrom(0, 30, 900, 1_900, 3_000),
     removes: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 12, size: "max" }), fc.constantFrom(1, 250), (steps, keyBytes) => {
       const world = new World();
       for (const { from, count, stride, bytes, removes } of steps) {

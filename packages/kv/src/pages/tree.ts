@@ -85,7 +85,7 @@ export class Tree {
 
   /** Finds a key, or undefined. */
   find(root: PageRef, key: Uint8Array): EntryAddress | undefined {
-    for (let page = this.#enter(root); ; ) {
+    for (let page = this.#enter(root); ;) {
       const found = search(page.bytes, key);
       if (levelOf(page.bytes) === 0) return found < 0 ? undefined : page.slot * PAGE_ENTRIES_MAX + found;
       page = this.#child(page.bytes, childIndex(found));
@@ -95,7 +95,7 @@ export class Tree {
   /** Finds the first keys from `from` on. */
   runFrom(root: PageRef, from: Uint8Array): Run {
     let next: Uint8Array | undefined;
-    for (let page = this.#enter(root); ; ) {
+    for (let page = this.#enter(root); ;) {
       const { slot, bytes } = page;
       const found = search(bytes, from);
       if (levelOf(bytes) === 0) {
@@ -111,7 +111,7 @@ export class Tree {
   /** Finds the last keys before `before`, or the last ones of all. */
   runBefore(root: PageRef, before: Uint8Array | undefined): Run {
     let next: Uint8Array | undefined;
-    for (let page = this.#enter(root); ; ) {
+    for (let page = this.#enter(root); ;) {
       const { slot, bytes } = page;
       const found = before === undefined ? ~countOf(bytes) : search(bytes, before);
       const smaller = found < 0 ? ~found : found;

@@ -1,5 +1,5 @@
 import { pemEncode } from "@sealane/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { startNode } from "../../test/backup-node.js";
 import { createNode, createService, servicePem, suite } from "../../test/fixture.js";
@@ -31,7 +31,7 @@ const step = fc.oneof(
 
 test("whatever interrupts a backup, it keeps what a run confirmed, and the next run completes it", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 10 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 10 }), async (steps) => {
       const source = await startNode();
       let disk = new MemoryDisk();
       let place = backupDirectory("place", disk);

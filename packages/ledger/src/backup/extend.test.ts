@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { startNode } from "../../test/backup-node.js";
 import { servicePem, suite } from "../../test/fixture.js";
@@ -74,7 +74,7 @@ test("steps send little more than the new bytes, and keep few pieces", async () 
 });
 
 test.each([1, 2, 3, 4, 5, 6])("no crash and no other run loses what a step has reached, seed %i", async (seed) => {
-  const draws = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 2_000 });
+  const draws = await fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 2_000 });
   const random = { chance: (share) => draws.pop() < 1_000 * share, pick: (list) => list[draws.pop() % list.length] };
   const backup = await backedUp(20_000);
   let steps = 0;

@@ -35,7 +35,7 @@ export function seqnoIn(bytes: Uint8Array, offset = IV_OFFSET): number {
  * reads as zeros. Bytes before the frame do not count.
  */
 export async function touchesLostSector(file: LedgerFile, offset: number): Promise<boolean> {
-  for (let start = offset; start < offset + PUBLIC_OFFSET; ) {
+  for (let start = offset; start < offset + PUBLIC_OFFSET;) {
     const end = (Math.floor(start / SECTOR_BYTES) + 1) * SECTOR_BYTES;
     if ((await file.read(start, end - start)).every((byte) => byte === 0)) return true;
     start = end;

@@ -80,7 +80,7 @@ export async function checkEarlierChunk(
   try {
     // Some chunk follows, so this one may end without the flag. Its name does not matter.
     const entries = await ChunkEntries.open(named, named, chunk.first - 1, true);
-    for (let work = 0; !entries.isAtEnd; ) {
+    for (let work = 0; !entries.isAtEnd;) {
       const bytes = entries.peek() ?? (await entries.read());
       entries.handleEntry(check.add(bytes));
       work += 1 / BURST_ENTRIES + bytes.length / BURST_BYTES;

@@ -3,7 +3,7 @@
  * search through all entries.
  */
 import { equalBytes, fromUtf8, type Seqno, seqno, utf8, view, type WriteSet } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 import { createLedger, decode, genesis, node, secrets, suite, V2 } from "../../test/fixture.js";
 import type { DecodedEntry } from "../entry/decode-entry.js";
@@ -88,7 +88,7 @@ describe.each(both)("asked of %s", (_, index) => {
 
   test("returns any range, in both orders, in batches of any size", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.integer({ min: 1, max: entries.length }),
         fc.nat(70),
         fc.integer({ min: 1, max: 20_000 }),

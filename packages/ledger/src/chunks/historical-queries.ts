@@ -128,7 +128,7 @@ interface Batch {
 }
 
 async function* forward(read: ReadBatch, from: number, to: number): AsyncGenerator<Batch, void, undefined> {
-  for (let next = from; next <= to; ) {
+  for (let next = from; next <= to;) {
     const entries = await read(next, to);
     yield { first: next, entries };
     next += entries.length;
@@ -136,7 +136,7 @@ async function* forward(read: ReadBatch, from: number, to: number): AsyncGenerat
 }
 
 async function* backward(read: ReadBatch, from: number, to: number): AsyncGenerator<Batch, void, undefined> {
-  for (let last = to; last >= from; ) {
+  for (let last = to; last >= from;) {
     let first = Math.max(from, last - BATCH_ENTRIES + 1);
     for (;;) {
       const entries = await read(first, last);

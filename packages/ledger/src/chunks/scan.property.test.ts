@@ -1,5 +1,5 @@
 import { seqno } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   checkDamage,
@@ -25,7 +25,7 @@ test("a ledger without damage is whole", async () => {
 });
 
 test.each([8, 9])("each flipped bit of a header, and a sample of others, is found in %i entries", async (last) => {
-  const [chosen] = fc.sample(fc.nat(96), 1);
+  const [chosen] = await fc.sample(fc.nat(96), { numRuns: 1 });
   await checkFlips(last, (bit, offsetInEntry) => offsetInEntry < 8 || bit % 97 === chosen);
 });
 
@@ -62,7 +62,7 @@ test("a file that only ends early is unfinished and not damaged, unless its end 
 test("a torn write is a hole only as far as an intact signature names a commit", async () => {
   const batches = fc.array(fc.integer({ min: 1, max: 7 }), { minLength: 1, maxLength: 4 });
   await fc.assert(
-    fc.asyncProperty(batches, fc.integer({ min: 1, max: 0x7fff_fffe }), async (counts, seed) => {
+    fc.property(batches, fc.integer({ min: 1, max: 0x7fff_fffe }), async (counts, seed) => {
       let state = seed;
       const random = (): number => {
         state = (state * 16_807) % 0x7fff_ffff;

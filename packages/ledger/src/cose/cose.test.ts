@@ -1,7 +1,7 @@
 import { type CoseHeader, type CoseSign1, coseSignedBytes, decodeCoseSign1 } from "@sealane/verify/parts";
 import { concatBytes, equalBytes, fromHex, seqno, utf8, view } from "@sealane/wire";
 import { decode, encode, Tagged } from "cborg";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { CborError, CborReader } from "../../../verify/src/cose/cbor-reader.js";
 import { encodeCoseHeader, encodeCoseSign1 } from "./encode-cose.js";
@@ -195,8 +195,8 @@ describe("hostile input is refused quickly and throws nothing", () => {
     expect(decodeCoseSign1(new Uint8Array(1_000_000))).toBeUndefined();
   });
 
-  test("any bytes", () => {
-    fc.assert(
+  test("any bytes", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         decodeCoseSign1(bytes);
         decodeCoseSign1(concatBytes(fromHex("d284"), bytes));

@@ -1,7 +1,7 @@
 import { nobleSuite } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { formatTxId, hex, seqno, utf8, VIEW_MAX, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { EvidenceMaker } from "./commit-evidence.js";
 
@@ -10,10 +10,10 @@ const txIds = fc
   .tuple(fc.integer({ min: 0, max: VIEW_MAX }), fc.maxSafeNat())
   .map(([v, s]) => ({ view: view(v), seqno: seqno(s) }));
 
-test.each([nativeSuite, nobleSuite])("evidence equals an HMAC from the suite ($name)", (suite) => {
+test.each([nativeSuite, nobleSuite])("evidence equals an HMAC from the suite ($name)", async (suite) => {
   const maker = new EvidenceMaker(suite, secret);
   const commitSecret = suite.hmacSha256(secret, utf8("Commit S"));
-  fc.assert(
+  await fc.assert(
     fc.property(txIds, (txId) => {
       const id = formatTxId(txId);
       const text = `ce:${id}:${hex(suite.hmacSha256(commitSecret, utf8(id)))}`;

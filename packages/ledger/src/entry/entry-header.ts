@@ -60,7 +60,7 @@ function byteAt(bytes: Uint8Array, offset: number): number {
  */
 export function splitEntries(bytes: Uint8Array): Uint8Array[] {
   const entries: Uint8Array[] = [];
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const header = parseEntryHeader(bytes, offset);
     if (header.bytes > bytes.length - offset) throw new LedgerError("truncated", "the last entry is cut short");
     entries.push(bytes.subarray(offset, offset + header.bytes));

@@ -1,6 +1,6 @@
 import { compareBytes } from "@sealane/verify/parts";
 import { seqno, utf8, VIEW_MAX, view, type WriteSet } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { codeOf, secrets, suite } from "../../test/fixture.js";
 import { LedgerError } from "../errors.js";
@@ -36,8 +36,8 @@ const input = fc.record({
   claimsDigest: fc.uint8Array({ minLength: 32, maxLength: 32 }),
 });
 
-test("decoding and encoding again gives the same values and bytes", () => {
-  fc.assert(
+test("decoding and encoding again gives the same values and bytes", async () => {
+  await fc.assert(
     fc.property(input, (given) => {
       const bytes = encodeEntry(suite, secrets, given);
       const { view, seqno, flags, writeSet, claimsDigest = new Uint8Array() } = decodeEntry(suite, secrets, bytes);
@@ -48,7 +48,7 @@ test("decoding and encoding again gives the same values and bytes", () => {
   );
 });
 
-test("any bytes give an entry or a LedgerError", () => {
+test("any bytes give an entry or a LedgerError", async () => {
   const base = encodeEntry(suite, secrets, {
     view: view(2),
     seqno: seqno(3),
@@ -61,7 +61,7 @@ test("any bytes give an entry or a LedgerError", () => {
       for (const [offset, byte] of changes) bytes[offset] = byte;
       return bytes;
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(mutated, fc.uint8Array({ maxLength: 200 })), (bytes) => {
       try {
         decodeEntry(suite, undefined, bytes);

@@ -81,7 +81,7 @@ describe("an entry with version 2 of the sealing", () => {
       expect(() => decodeEntry(suite, secrets, flip(bytes, bit)), `bit ${bit}`).toThrow();
   });
 
-  it("shares its nonce and its salts only with the very same entry", () => {
+  it("shares its nonce and its salts only with the very same entry", async () => {
     // The commitment does not cover "sealane.write", and the time and the transaction id are equal.
     const texts = fc.tuple(...Array(3).fill(fc.constantFrom("", "a", "b", "ab")));
     const made = (values) => {
@@ -90,7 +90,7 @@ describe("an entry with version 2 of the sealing", () => {
       const { caller, maps } = secrets.keysFor(suite, entry.seqno).committer.open(entry, readStamp(entry));
       return [nonceOfEntry(bytes), caller.salt, maps[0].changes[0].value.salt].map(hex);
     };
-    fc.assert(
+    await fc.assert(
       fc.property(texts, texts, (one, other) => {
         const [first, second] = [made(one), made(other)];
         expect(first.map((text, at) => text === second[at])).toEqual(Array(3).fill(`${one}` === `${other}`));

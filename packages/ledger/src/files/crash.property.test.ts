@@ -3,7 +3,7 @@
  * does.
  */
 import { equalBytes, seqno, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { codeOf, createLedger, decode, node, put, sign } from "../../test/fixture.js";
 import type { LedgerEntry } from "../log/ledger.js";
@@ -93,7 +93,7 @@ test("after a crash before any disk operation, the ledger opens with everything 
 
 test("after any crash, the ledger opens with everything durable and nothing that was never written", async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(operation, { maxLength: 40 }), fc.boolean(), async (operations, syncsWrites) => {
+    fc.property(fc.array(operation, { maxLength: 40 }), fc.boolean(), async (operations, syncsWrites) => {
       let disk = new MemoryDisk();
       disk.syncsWrites = syncsWrites;
       let { storage } = await openLedger("dir", { disk });

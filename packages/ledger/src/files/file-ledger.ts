@@ -414,7 +414,7 @@ export class FileLedger implements LedgerStorage {
   async #readChunks(from: number, to: number, bytesMax: number): Promise<Uint8Array[]> {
     const entries: Uint8Array[] = [];
     let bytes = 0;
-    for (let next = from; next <= to && (entries.length === 0 || bytes < bytesMax); ) {
+    for (let next = from; next <= to && (entries.length === 0 || bytes < bytesMax);) {
       const chunk = this.#chunkOf(next);
       if (chunk === undefined) throw new LedgerError("not-found", `the ledger has no entry ${next}`);
       const last = Math.min(to, chunk.last, next + READ_ENTRIES_MAX - 1);

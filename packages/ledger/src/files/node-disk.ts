@@ -54,7 +54,7 @@ export interface LocalDisk extends Disk {
 export const nodeDisk: LocalDisk = {
   openHandle: (path, flags, permissions) => open(path, flags, permissions),
   status: (path) => stat(path),
-  // In Node 20, a recursive `mkdir` never returns if a parent, such as `/proc`, allows no new one.
+  // A recursive `mkdir` would give the parents these permissions too.
   async makeDirectory(directory, permissions) {
     if (await isDirectory(directory)) return;
     if (dirname(directory) !== directory) await nodeDisk.makeDirectory(dirname(directory));

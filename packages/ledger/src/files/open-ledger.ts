@@ -212,7 +212,7 @@ export async function scanLedger(disk: Disk, directory: string, options: ScanLed
 }
 
 async function* readFrom(storage: FileLedger, from: Seqno, last: Seqno): AsyncGenerator<Uint8Array> {
-  for (let next = from; next <= last; ) {
+  for (let next = from; next <= last;) {
     for (const entry of await storage.read(next, last)) {
       yield entry;
       next = seqno(next + 1);

@@ -46,7 +46,7 @@ export async function replaceFile(
 
 /** Reads a file from its start to its end, 1 MiB at a time. */
 export async function* piecesOf(file: LedgerFile): AsyncGenerator<Uint8Array, void, undefined> {
-  for (let position = 0; position < file.size; ) {
+  for (let position = 0; position < file.size;) {
     const piece = await file.read(position, Math.min(PIECE_BYTES, file.size - position));
     if (piece.length === 0) throw new Error(`${file.name} became shorter while it was copied`);
     position += piece.length;

@@ -112,7 +112,7 @@ export class SnapshotDirectory {
     const path = this.#pathOf(name);
     const file = await guarded(`read ${name}`, () => this.#disk.open(path, "read"), true);
     try {
-      for (let done = 0; done < length; ) {
+      for (let done = 0; done < length;) {
         const wanted = Math.min(PIECE_BYTES, length - done);
         const piece = await guarded(`read ${name}`, () => file.read(position + done, wanted));
         if (piece.length === 0) throw new LedgerError("corrupt", `${name} ends at offset ${position + done}`);

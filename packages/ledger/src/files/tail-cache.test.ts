@@ -1,5 +1,5 @@
 import { seqno, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createLedger, fill, put, V2 } from "../../test/fixture.js";
 import type { LedgerEntry } from "../log/ledger.js";
@@ -13,8 +13,8 @@ const operation = fc.oneof(
   { weight: 3, arbitrary: fc.record({ type: fc.constant("read" as const), amount: fc.nat(1_000) }) },
 );
 
-test("returns the pushed entries that were not truncated, and stays below its limit", () => {
-  fc.assert(
+test("returns the pushed entries that were not truncated, and stays below its limit", async () => {
+  await fc.assert(
     fc.property(fc.nat(120), fc.array(operation, { maxLength: 60 }), (bytesMax, operations) => {
       const cache = new TailCache(bytesMax, 5);
       const log: Uint8Array[] = [];

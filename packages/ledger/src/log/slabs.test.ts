@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Slabs } from "./slabs.js";
 
 const digestOf = (seqno: number, fill: number) => new Uint8Array(32).fill(fill + seqno);
 const entryOf = (slabs: Slabs, seqno: number) => slabs.range(seqno, seqno)?.[0] ?? expect.unreachable();
 
-test("keeps the right entries after any mix of push, rollback and release, and returned bytes never change", () => {
+test("keeps the right entries after any mix of push, rollback and release, and returned bytes never change", async () => {
   const operation = fc.oneof(
     {
       weight: 8,
@@ -18,7 +18,7 @@ test("keeps the right entries after any mix of push, rollback and release, and r
     { weight: 1, arbitrary: fc.record({ type: fc.constant("rollback" as const), amount: fc.nat(12) }) },
     { weight: 1, arbitrary: fc.record({ type: fc.constant("release" as const), amount: fc.nat(300_000) }) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 40 }), (operations) => {
       const slabs = new Slabs();
       const model: { fill: number; bytes: number }[] = [];

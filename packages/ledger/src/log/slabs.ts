@@ -75,7 +75,7 @@ export class Slabs {
   range(from: number, to: number): Uint8Array[] | undefined {
     if (from < this.firstSeqno || to > this.#lastSeqno) return undefined;
     const views: Uint8Array[] = [];
-    for (let seqno = from; seqno <= to; ) {
+    for (let seqno = from; seqno <= to;) {
       const slab = this.#slabOf(seqno);
       const last = Math.min(to, slab.firstSeqno + slab.ends.length - 1);
       views.push(slab.bytes.subarray(slab.ends[seqno - slab.firstSeqno - 1] ?? 0, slab.ends[last - slab.firstSeqno]));
@@ -91,7 +91,7 @@ export class Slabs {
   digests(from: number, to: number): Uint8Array | undefined {
     if (from < this.firstSeqno || to > this.#lastSeqno) return undefined;
     const digests = new Uint8Array(Math.max(0, to - from + 1) * DIGEST_BYTES);
-    for (let seqno = from; seqno <= to; ) {
+    for (let seqno = from; seqno <= to;) {
       const slab = this.#slabOf(seqno);
       const last = Math.min(to, slab.firstSeqno + slab.ends.length - 1);
       digests.set(slab.digests.view(seqno - slab.firstSeqno, last - seqno + 1), (seqno - from) * DIGEST_BYTES);

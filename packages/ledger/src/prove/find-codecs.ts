@@ -78,7 +78,7 @@ function* codecAt(map: string, at: number, later: number): Making<KeyCodec | und
     const previous = entry && readStamp(entry)?.maps.find(({ name }) => name === map)?.previous;
     if (previous === undefined) return null;
     linked = previous;
-    for (const last = scanned + SCANNED_PER_LINK; scanned < Math.min(last, linked); ) {
+    for (const last = scanned + SCANNED_PER_LINK; scanned < Math.min(last, linked);) {
       const next = yield { type: "entry", at: ++scanned, ahead: true };
       if (next?.writeSet.some(({ name }) => name === map)) linked = scanned;
     }

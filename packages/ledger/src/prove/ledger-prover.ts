@@ -154,7 +154,7 @@ export async function provePeriod(
     knowledge: { wasEvent: events.wasEvent, hasNoKeys: given.length > 0 && !hasKeys && equalBytes(prefix, given) },
   };
   async function* pages(): AsyncGenerator<string, void> {
-    for (let cursor: unknown; ; ) {
+    for (let cursor: unknown; ;) {
       const page = await reader.run(makeExportPage(prover, { ...question, cursor: cursor?.toString() }));
       yield page;
       cursor = membersIn(page).next;

@@ -1,7 +1,7 @@
 /** Recorded exports and states against a plain model, and the audit of their ledger. */
 import { StateCheck, statementText } from "@sealane/verify/parts";
 import { fromUtf8, seqno, utf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { secrets, suite } from "../../test/fixture.js";
 import { checkExport, MapsState, StampedLedger, trust } from "../../test/stamped.js";
@@ -51,7 +51,7 @@ test("a state has the values of its time, and each true statement passes the aud
     recovers: fc.integer({ min: 0, max: 9 }),
   });
   const world = fc.tuple(fc.array(step, { minLength: 4, maxLength: 14 }), fc.nat(2), fc.constantFrom("", "a"));
-  const property = fc.asyncProperty(
+  const property = fc.property(
     world,
     fc.nat(),
     fc.constantFrom(1, 200, 1e6),

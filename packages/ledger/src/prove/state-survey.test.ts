@@ -1,7 +1,7 @@
 /** How many entries a state reads, in a ledger where nearly all of them belong to other keys. */
 import { StateCheck } from "@sealane/verify/parts";
 import { fromUtf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Changes, StampedLedger, trust } from "../../test/stamped.js";
 import { SeqnoSet } from "./seqno-set.js";
@@ -67,7 +67,7 @@ test.each(["", "a"])("a survey of the prefix '%s' finds the keys that change whi
   expect(values).toEqual(["aa", "ab", "ac", "ad"].map((key) => `${key}=${long}`));
 });
 
-test("a set of seqnos finds each member, and besides them only their neighbours", () => {
+test("a set of seqnos finds each member, and besides them only their neighbours", async () => {
   const seqno = fc.integer({ min: 1, max: 40_000 });
   const property = fc.property(fc.array(seqno), seqno, fc.constantFrom(1, 4), (members, near, width) => {
     const set = new SeqnoSet(40_000, 40_000 / width);
@@ -78,5 +78,5 @@ test("a set of seqnos finds each member, and besides them only their neighbours"
       expect(set.lastBefore(from)).toBe(Math.max(0, ...all.filter((each) => each < from)));
     }
   });
-  fc.assert(property, { seed: 56, numRuns: 40 });
+  await fc.assert(property, { seed: 56, numRuns: 40 });
 });

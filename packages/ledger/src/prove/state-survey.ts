@@ -116,7 +116,7 @@ export class StateSurvey {
   /** Goes backwards to the moment. @param visit - Returns the next stop. */
   *#walk(from: number, visit: (entry: DecodedEntry) => number): Making<void> {
     const { end } = this.#question;
-    for (let at = from, isNear = false; at >= end; ) {
+    for (let at = from, isNear = false; at >= end;) {
       const entry: DecodedEntry | undefined = yield { type: "entry", at, towards: isNear ? end : at };
       assert(entry !== undefined, "a task waits for an entry that cannot be read");
       at = visit(entry);
@@ -141,7 +141,7 @@ export class StateSurvey {
   /** Gives `take` the seqno that has written each key. */
   *#list(map: string, prefix: Uint8Array, take: (version: number) => void): Making<void> {
     const { state, listMap } = this.#question;
-    for (let last: Uint8Array | undefined; ; ) {
+    for (let last: Uint8Array | undefined; ;) {
       let bytes = 0;
       for (const [key, value] of listMap(map, { prefix, ...(last && { gt: last }) })) {
         take(state.versionOf(map, key)?.seqno ?? 0);

@@ -75,7 +75,7 @@ export function olderSecrets(
   if (last === undefined) throw new LedgerError("no-shares", "the ledger has no record of its secrets");
   const startOf = (at: Seqno, { next }: HistoricalSecret): Seqno => next ?? seqno(at + 1);
   const secrets = new Map([[startOf(...last), latest]]);
-  for (let [at, record] = last; record.previous !== undefined; ) {
+  for (let [at, record] = last; record.previous !== undefined;) {
     const { encrypted, from, stored } = record.previous;
     const start = startOf(at, record);
     const own = secrets.get(start);

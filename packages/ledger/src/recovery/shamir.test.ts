@@ -1,5 +1,5 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { combineShares, newSecret, SECRET_BYTES, SHARE_BYTES, SHARES_MAX, splitSecret } from "./shamir.js";
 
@@ -15,11 +15,11 @@ function bytesOf(...elements: number[]): Uint8Array {
 }
 
 describe("shares", () => {
-  test("the threshold or more shares give the secret in any order, fewer do not", () => {
+  test("the threshold or more shares give the secret in any order, fewer do not", async () => {
     const arbitrary = fc
       .integer({ min: 1, max: 8 })
       .chain((count) => fc.record({ count: fc.constant(count), threshold: fc.integer({ min: 1, max: count }) }));
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, fc.func(fc.integer()), ({ count, threshold }, rank) => {
         const secret = newSecret(suite);
         const shares = splitSecret(suite, secret, threshold, count);

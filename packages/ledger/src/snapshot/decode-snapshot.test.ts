@@ -1,5 +1,5 @@
 import { fromUtf8, utf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { codeOf, secrets, suite } from "../../test/fixture.js";
 import { rawSnapshot, type SnapshotInput, snapshotMap } from "../../test/snapshot.js";
@@ -98,9 +98,9 @@ test("refuses a snapshot that was cut or changed", () => {
   }
 });
 
-test("any bytes end in a LedgerError", () => {
+test("any bytes end in a LedgerError", async () => {
   const bytes = rawSnapshot(good);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), fc.nat(bytes.length), (other, cut) => {
       expect(() => decodeSnapshot(suite, undefined, other)).toThrow(LedgerError);
       try {

@@ -118,7 +118,7 @@ export async function readSnapshot(
 ): Promise<DecodedSnapshot> {
   if (file instanceof Uint8Array) return decodeSnapshot(suite, secrets, file, take);
   const reader = new SnapshotReader(suite, secrets, file.size, take);
-  for (let offset = 0; offset < file.size; ) {
+  for (let offset = 0; offset < file.size;) {
     const piece = await file.read(offset, Math.min(SNAPSHOT_PIECE_BYTES, file.size - offset));
     if (piece.length === 0) throw new LedgerError("truncated", "the file became shorter while it was read");
     reader.give(piece);
@@ -171,7 +171,7 @@ class SnapshotReader {
   /** Takes the next bytes of the file. Do not change them afterwards. */
   give(piece: Uint8Array): void {
     // The `slice` of a Node.js `Buffer` makes no copy, so the readers get a plain view.
-    for (let rest = new Uint8Array(piece.buffer, piece.byteOffset, piece.length); rest.length > 0; ) {
+    for (let rest = new Uint8Array(piece.buffer, piece.byteOffset, piece.length); rest.length > 0;) {
       const { publicEnd, entryEnd } = this.#frame ?? { publicEnd: 0, entryEnd: 0 };
       const end = [HEAD_BYTES, publicEnd, entryEnd].find((bound) => bound > this.#offset) ?? Number.POSITIVE_INFINITY;
       const part = rest.subarray(0, end - this.#offset);

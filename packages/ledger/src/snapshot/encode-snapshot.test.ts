@@ -56,7 +56,7 @@ test("no step reads more than 2,048 keys, so a large state does not stop a node"
   };
   const steps = snapshotSteps(suite, secrets, { ...good, maps: [{ ...map, entries }] });
   const most: number[] = [];
-  for (let done = false; done !== true; ) {
+  for (let done = false; done !== true;) {
     reads = 0;
     done = steps.next().done === true;
     most.push(reads);

@@ -1,5 +1,5 @@
 import { concatBytes, equalBytes, fromUtf8, seqno, utf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { codeOf, secrets, suite } from "../../test/fixture.js";
 import { SNAPSHOT_PIECE_BYTES } from "../limits.js";
@@ -33,8 +33,8 @@ const state = fc.record({
 const byText = <T>(items: readonly T[], text: (item: T) => string) =>
   items.toSorted((a, b) => (text(a) < text(b) ? -1 : 1));
 
-test("decoding an encoded state gives the same state, with its keys in the format's order", () => {
-  fc.assert(
+test("decoding an encoded state gives the same state, with its keys in the format's order", async () => {
+  await fc.assert(
     fc.property(state, ({ seqno: at, ...rest }) => {
       const input = { ...rest, seqno: seqno(at) };
       const encoded = encodeSnapshot(suite, secrets, input);

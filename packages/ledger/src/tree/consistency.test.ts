@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { SHARED } from "@sealane/tidy/shared";
 import { hex } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { rootsOf } from "../../../verify/src/receipt/fold.js";
 import { suite } from "../../test/fixture.js";
@@ -54,7 +54,7 @@ test("the trees of a few signature entries give the proof that the whole tree gi
   const whole = treeOf(all);
   const gaps = fc.array(fc.oneof(fc.constant(1), fc.integer({ min: 1, max: 30 })), { minLength: 2, maxLength: 13 });
   await fc.assert(
-    fc.asyncProperty(gaps, fc.nat(), async (lengths, choice) => {
+    fc.property(gaps, fc.nat(), async (lengths, choice) => {
       const sizes = lengths.map((_, index) => lengths.slice(0, index + 1).reduce((sum, each) => sum + each));
       const [older = 0, newer = 0] = [sizes[choice % (sizes.length - 1)], sizes.at(-1)];
       let asked = 0;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { suite } from "../../test/fixture.js";
 import { slowPath, slowRoot } from "../../test/reference/slow-tree.js";
@@ -11,8 +11,8 @@ const operation = fc.oneof(
   { weight: 1, arbitrary: fc.record({ type: fc.constant("restore" as const), amount: fc.nat(10) }) },
 );
 
-test("matches the slow tree after any mix of append, rollback, flush and restore", () => {
-  fc.assert(
+test("matches the slow tree after any mix of append, rollback, flush and restore", async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 30 }), (operations) => {
       let tree = new MerkleTree(suite);
       let leaves: Uint8Array[] = [new Uint8Array(32)];

@@ -88,7 +88,7 @@ export async function verifyStatementsWithin(
     }
 
     let unchecked = 0;
-    for (let open: readonly Recorded[] = statements; open.length > 0; ) {
+    for (let open: readonly Recorded[] = statements; open.length > 0;) {
       const audit = new StatementAudit(suite, open, first, bytesMax);
       await read(
         (entry, stamped) => audit.add(entry, stamped),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { z } from "zod";
 import { checkedQuery } from "./query.js";
@@ -9,8 +9,8 @@ const text = fc.string({
 });
 const pairs = fc.array(fc.tuple(fc.oneof(fc.constantFrom("a", "__proto__"), text), text));
 
-it("a query means what it means to URLSearchParams, however it is escaped", () => {
-  fc.assert(
+it("a query means what it means to URLSearchParams, however it is escaped", async () => {
+  await fc.assert(
     fc.property(pairs, (given) => {
       const standard = new URLSearchParams(given);
       const escaped = given.map((pair) => pair.map(encodeURIComponent).join("=")).join("&");
@@ -27,9 +27,9 @@ it("a query means what it means to URLSearchParams, however it is escaped", () =
   expect(parseTarget("/a+b?c").path).toBe("/a+b");
 });
 
-it("every path that a URL parser would change counts as one with a dot segment", () => {
+it("every path that a URL parser would change counts as one with a dot segment", async () => {
   const part = fc.constantFrom("a", ".", "..", "%2e", "%2E.", ".%2e", "...", "%252E", "a\\..", "");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(part, { minLength: 1 }), (parts) => {
       const path = `/x/${parts.join("/")}`;
       expect(hasDotSegment(path)).toBe(new URL(`https://127.0.0.1${path}`).pathname !== path);

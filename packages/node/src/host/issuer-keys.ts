@@ -51,7 +51,7 @@ export function issuerFollower(issuer: string, host: Host, observer?: (event: No
     const take = (keys: IssuerKeys): void => host.handle({ type: "issuer-keys", issuer, keys });
     signal.addEventListener("abort", fetchNow, { once: true });
     let keys: IssuerKeys | undefined;
-    for (let dueMs = 0; !signal.aborted; ) {
+    for (let dueMs = 0; !signal.aborted;) {
       const isDue = wanted.signal.aborted || nowMs() >= dueMs;
       wanted = new AbortController();
       if (host.core.role !== "primary") {

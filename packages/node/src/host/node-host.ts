@@ -325,7 +325,7 @@ export class NodeHost {
 
   /** @returns the time at which the core wants the next input, if nothing happens before. */
   #carryOutAll(): number {
-    for (let hasAnswered = false; ; ) {
+    for (let hasAnswered = false; ;) {
       if (this.#hasLostPage) throw new Error("the page file has lost a page");
       const output = this.core.pollOutput();
       if (output.type === "wait") return output.untilMs;

@@ -7,11 +7,8 @@ import { OperateError } from "../errors.js";
 import { httpStore, NOT_OWN } from "./http-store.js";
 import { logPlace } from "./log-place.js";
 
-/**
- * The versions that the tests use. The date also holds back the packages that they depend on, whose
- * later versions may need a newer Node.js.
- */
-const S3_PACKAGES = "--before=2026-12-18 @aws-sdk/client-s3@3.1193.0 @aws-sdk/lib-storage@3.1193.0";
+/** The versions that the tests use. */
+const S3_PACKAGES = "@aws-sdk/client-s3@3.1203.0 @aws-sdk/lib-storage@3.1203.0";
 
 /** A directory, `s3://BUCKET/PREFIX`, an HTTP address, or a store that is open already. */
 export type StoreLocation = string | FileStore;

@@ -136,7 +136,7 @@ class TunnelAgent extends HttpsProxyAgent<string> {
 }
 
 /**
- * Node.js 24.24 drops a socket that has unread bytes when a request gets it, unless it is still
+ * Node.js drops a socket that has unread bytes when a request gets it, unless it is still
  * connecting. The agents hand over a new socket in the middle of its TLS handshake, so the answer
  * of a quick server would end the request.
  */

@@ -102,7 +102,7 @@ async function download(
   signal: AbortSignal,
 ): Promise<Uint8Array> {
   const bytes = new Uint8Array(length);
-  for (let filled = 0, failures = 0; filled < length; ) {
+  for (let filled = 0, failures = 0; filled < length;) {
     try {
       const start = offset + filled;
       const Range = `bytes=${start}-${offset + length - 1}`;

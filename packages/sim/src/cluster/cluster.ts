@@ -345,7 +345,7 @@ export class Cluster {
    * @throws {ViolationError} `agreement` when two nodes have committed different entries.
    */
   run(durationMs: number): void {
-    for (const endMs = this.#nowMs + durationMs; this.#nowMs < endMs; ) this.#step(endMs);
+    for (const endMs = this.#nowMs + durationMs; this.#nowMs < endMs;) this.#step(endMs);
   }
 
   /** Runs until a condition holds. @throws {Error} when it does not hold in time. */

@@ -20,14 +20,7 @@ interface PerFrame extends Lasting {
 }
 
 export type Fault =
-  | NetworkFault
-  | WireFault
-  | TheftFault
-  | ProcessFault
-  | DiskFault
-  | PowerCut
-  | ClockFault
-  | MembershipFault;
+  NetworkFault | WireFault | TheftFault | ProcessFault | DiskFault | PowerCut | ClockFault | MembershipFault;
 
 export type NetworkFault =
   | ({ readonly kind: "loss" | "duplication" | "connection-reset" } & PerFrame)

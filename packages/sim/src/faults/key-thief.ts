@@ -155,7 +155,7 @@ export class KeyThief {
   }
 
   #drain(channel: Channel): void {
-    for (let output = channel.pollOutput(); output.type !== "wait" && output.type !== "idle"; ) {
+    for (let output = channel.pollOutput(); output.type !== "wait" && output.type !== "idle";) {
       if (output.type === "transmit") this.#transport.send(channel.peer, output.frameType, output.parts);
       output = channel.pollOutput();
     }

@@ -1,5 +1,5 @@
 import { type NodeId, seqno, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ObservedLog } from "./observed-log.js";
 import type { StoredEntry } from "./stored-entry.js";
@@ -50,8 +50,8 @@ function grown(changes: readonly Parameters<typeof changed>[1][]): { log: Observ
 }
 
 describe("a log that was appended to and truncated", () => {
-  it("says what a search of its entries says", () => {
-    fc.assert(
+  it("says what a search of its entries says", async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 12 }), (changes) => {
         const { log, list } = grown(changes);
         expect(log.entries).toEqual(list);
@@ -72,8 +72,8 @@ describe("a log that was appended to and truncated", () => {
     );
   });
 
-  it("holds a prefix exactly when the entries are the same", () => {
-    fc.assert(
+  it("holds a prefix exactly when the entries are the same", async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 6 }), fc.array(change, { maxLength: 6 }), (some, others) => {
         const a = grown(some);
         const b = grown([...some.slice(0, 3), ...others]);

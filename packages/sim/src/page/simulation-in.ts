@@ -28,16 +28,18 @@ export function simulationIn(source: string): FailureSearch<unknown, unknown> {
 function scriptOf(source: string): string {
   const [imports, exports] = parse(source);
   const edits = new Map<number, { readonly end: number; readonly text: string }>();
-  for (const { ss: start, s: name, n, ln: local } of exports) {
-    const list = /^export\s*\{/.test(source.slice(start, name));
-    if (list) edits.set(start, { end: source.indexOf("}", name) + 1, text: "" });
-    else if (n === "default") edits.set(start, { end: name + n.length, text: "exported.default =" });
+  for (const exported of exports) {
+    if (exported.type !== "direct") throw new Error(`This page cannot export from ${exported.from}.`);
+    const { exportStart: start, start: nameStart, name, localName } = exported;
+    const list = /^export\s*\{/.test(source.slice(start, nameStart));
+    if (list) edits.set(start, { end: source.indexOf("}", nameStart) + 1, text: "" });
+    else if (name === "default") edits.set(start, { end: nameStart + name.length, text: "exported.default =" });
     else edits.set(start, { end: start + "export".length, text: "" });
-    if (list && n === "default")
-      edits.set(source.length, { end: source.length, text: `\nexported.default = ${local}` });
+    if (list && name === "default")
+      edits.set(source.length, { end: source.length, text: `\nexported.default = ${localName}` });
   }
-  for (const { ss: start, se: end, s: name, n: from, d } of imports) {
-    if (d !== -1) continue; // `import()` and `import.meta` are no statements.
+  for (const { type, importStart: start, importEnd: end, start: name, specifier: from } of imports) {
+    if (type !== "static") continue; // `import()` and `import.meta` are no statements.
     const names = source.slice(start + "import".length, name - 1).replace(/from\s*$/, "");
     const pattern = names.replace(/\*\s*as\s/, "").replace(/\sas\s/g, ": ");
     edits.set(start, { end, text: `const ${pattern.trim() || "{}"} = load(${JSON.stringify(from)});` });

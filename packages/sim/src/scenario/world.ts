@@ -230,7 +230,7 @@ export class World {
    */
   dispatchFrom(id: NodeId, count = Number.POSITIVE_INFINITY): void {
     const node = this.node(id);
-    for (let sent = 0; sent < count; ) {
+    for (let sent = 0; sent < count;) {
       const next = node.outgoing.shift();
       if (next === undefined) return;
       if (this.dispatch(node, next)) sent += 1;

@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { reduceList } from "./reduce-list.js";
 
 describe("a list that fails", () => {
-  it("is reduced to exactly the items that are needed together", () => {
-    fc.assert(
-      fc.property(fc.uniqueArray(fc.nat(), { maxLength: 60 }), fc.infiniteStream(fc.boolean()), (items, isNeeded) => {
+  it("is reduced to exactly the items that are needed together", async () => {
+    await fc.assert(
+      fc.property(fc.uniqueArray(fc.nat(), { maxLength: 60 }), fc.iterator(fc.boolean()), (items, isNeeded) => {
         const needed = items.filter(() => isNeeded.next().value === true).slice(0, 4);
         const left = reduceList(items, (fewer) => needed.every((item) => fewer.includes(item)));
         expect(left).toEqual(needed);

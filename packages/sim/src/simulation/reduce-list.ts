@@ -12,7 +12,7 @@ export function reduceList<T>(
 ): readonly T[] {
   let left = items;
   if (left.length > 0 && mayContinue() && fails([])) return [];
-  for (let parts = 2; left.length > 0 && mayContinue(); ) {
+  for (let parts = 2; left.length > 0 && mayContinue();) {
     const size = Math.ceil(left.length / parts);
     const smaller = firstWithout(left, size, fails, mayContinue);
     if (smaller !== undefined) {

@@ -107,7 +107,7 @@ export class Explorer {
     let depth = 0;
     for (; level.end > 0 && visited.size < this.#bounds.statesMax; depth++) {
       const next = new Rows();
-      for (let at = 0; at < level.end && visited.size < this.#bounds.statesMax; ) {
+      for (let at = 0; at < level.end && visited.size < this.#bounds.statesMax;) {
         const length = level.words[at] ?? 0;
         const row = Array.from(level.words.subarray(at + 1, at + 1 + length));
         at += length + 1;

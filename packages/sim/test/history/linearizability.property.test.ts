@@ -1,5 +1,5 @@
 /** Compares the fast search with the brute-force search on random and on real histories. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { History, type Operation, type Outcome } from "../../src/history/history.js";
 import { checkLinearizable } from "../../src/history/linearizability.js";
@@ -63,9 +63,9 @@ const realHistory = fc
   });
 
 describe("the search", () => {
-  it("agrees with brute force on random histories", () => {
+  it("agrees with brute force on random histories", async () => {
     let linearizable = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(anyHistory, (operations) => {
         const expected = isLinearizable(registerModel, operations);
         linearizable += expected ? 1 : 0;
@@ -77,8 +77,8 @@ describe("the search", () => {
     expect(linearizable).toBeLessThan(1_350);
   });
 
-  it("finds an order for the answers of a real register", () => {
-    fc.assert(
+  it("finds an order for the answers of a real register", async () => {
+    await fc.assert(
       fc.property(realHistory, (operations) => {
         expect(checkLinearizable(registerModel, operations).type).toBe("linearizable");
       }),
@@ -86,8 +86,8 @@ describe("the search", () => {
     );
   });
 
-  it("agrees with brute force when one answer of a real register is changed", () => {
-    fc.assert(
+  it("agrees with brute force when one answer of a real register is changed", async () => {
+    await fc.assert(
       fc.property(realHistory, fc.nat(), (operations, where) => {
         const some = operations.slice(0, 7);
         const changed = some.map((each, index) =>

@@ -42,7 +42,7 @@ export class Auditor {
 
   /** Runs the cluster, and sends a request every few virtual ms. */
   work(durationMs: number): void {
-    for (const endMs = this.#cluster.nowMs + durationMs; this.#cluster.nowMs < endMs; ) {
+    for (const endMs = this.#cluster.nowMs + durationMs; this.#cluster.nowMs < endMs;) {
       if (this.#random.chance(0.5)) this.#write();
       else this.#ask(this.#question());
       this.#cluster.run(this.#random.chance(0.3) ? 1 : this.#random.below(80));

@@ -38,7 +38,7 @@ export class VirtualTime implements Clock {
 
   /** Runs the cluster and the asynchronous code for some virtual time. */
   async run(durationMs: number): Promise<void> {
-    for (const endMs = this.nowMs() + durationMs; this.nowMs() < endMs; ) {
+    for (const endMs = this.nowMs() + durationMs; this.nowMs() < endMs;) {
       this.#cluster.until(() => this.#wasWoken || this.nowMs() >= endMs, endMs - this.nowMs());
       if (!this.#wasWoken) return;
       this.#wasWoken = false;

@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { DueQueue } from "./due-queue.js";
 
-test("items leave in order of time, and in order of arrival at the same time", () => {
-  fc.assert(
+test("items leave in order of time, and in order of arrival at the same time", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat({ max: 20 })), (times) => {
       const queue = new DueQueue<number>();
       for (const [index, dueMs] of times.entries()) queue.push(dueMs, index);

@@ -1,6 +1,6 @@
 import type { NodeId } from "@sealane/wire";
 import { FRAME_CONSENSUS } from "@sealane/wire/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { testId } from "../testing/test-node.js";
 import type { LinkEvent, Transport } from "../transport.js";
@@ -87,8 +87,8 @@ test("the same seed repeats a run, and another seed gives another run", () => {
   expect(run(7)).not.toEqual(run(8));
 });
 
-test("without reordering, frames arrive in order after any delays", () => {
-  fc.assert(
+test("without reordering, frames arrive in order after any delays", async () => {
+  await fc.assert(
     fc.property(fc.integer(), fc.nat({ max: 50 }), (seed, maxMs) => {
       const { network, a, b } = three(seed);
       network.setFaults({ delayMs: [0, maxMs], loss: 0.1 });

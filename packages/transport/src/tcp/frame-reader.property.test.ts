@@ -1,6 +1,6 @@
 import { concatBytes, hex, WireError } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameType } from "@sealane/wire/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { testId } from "../testing/test-node.js";
 import { ChunkReader, FIRST_SEGMENT_BYTES, type FrameSink, SEGMENT_BYTES, SegmentReader } from "./frame-reader.js";
@@ -36,7 +36,7 @@ const readers: Record<string, (sink: FrameSink, allocate?: (bytes: number) => Ui
     return (pieces) => {
       for (const piece of pieces) {
         // The kernel writes no more than fits.
-        for (let at = 0; at < piece.length; ) {
+        for (let at = 0; at < piece.length;) {
           const target = reader.nextBuffer();
           const taken = piece.subarray(at, at + target.length);
           target.set(taken);
@@ -86,8 +86,8 @@ const frames = fc.array(
 );
 
 for (const [name, makeReader] of Object.entries(readers)) {
-  test(`${name}: delivers the frames that were sent, wherever the stream is cut`, () => {
-    fc.assert(
+  test(`${name}: delivers the frames that were sent, wherever the stream is cut`, async () => {
+    await fc.assert(
       fc.property(frames, fc.array(fc.nat({ max: 40_000 }), { maxLength: 30 }), (sent, places) => {
         const sink = new Collector(1_000_000);
         makeReader(sink)(cut(concatBytes(...sent.map(encode)), places));
@@ -179,8 +179,8 @@ for (const [name, makeReader] of Object.entries(readers)) {
     expect(allocated).toBeLessThanOrEqual(8 * 1024 * 1024);
   });
 
-  test(`${name}: throws only WireError, whatever the bytes are`, () => {
-    fc.assert(
+  test(`${name}: throws only WireError, whatever the bytes are`, async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 400 }), fc.array(fc.nat({ max: 400 })), (garbage, places) => {
         try {
           makeReader(new Collector(65_536))(cut(garbage, places));

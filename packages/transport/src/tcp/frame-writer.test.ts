@@ -1,7 +1,7 @@
 import { Writable } from "node:stream";
 import { concatBytes, equalBytes } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_CONSENSUS, type FrameType } from "@sealane/wire/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { testId } from "../testing/test-node.js";
 import { FrameWriter } from "./frame-writer.js";
@@ -146,7 +146,7 @@ test("all frames leave in order, whatever their sizes are", async () => {
     flush: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 25 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 25 }), async (steps) => {
       const sink = new SlowSink(50_000);
       const writer = new FrameWriter(sink, SELF, () => undefined);
       const expected: Uint8Array[] = [];

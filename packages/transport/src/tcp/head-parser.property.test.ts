@@ -1,6 +1,6 @@
 import { concatBytes } from "@sealane/wire";
 import { encodeFrameHeader, FRAME_HEADER_BYTES, type FrameType, parseFrameHead } from "@sealane/wire/messages";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { testId } from "../testing/test-node.js";
 import { HeadParser } from "./head-parser.js";
@@ -13,7 +13,7 @@ const outcome = (parse: () => unknown): unknown => {
   }
 };
 
-test("it returns what parseFrameHead returns, whatever it has parsed before", () => {
+test("it returns what parseFrameHead returns, whatever it has parsed before", async () => {
   const head = fc.record({
     type: fc.constantFrom<FrameType>(0, 1, 2),
     sender: fc.constantFrom("a", "b"),
@@ -24,7 +24,7 @@ test("it returns what parseFrameHead returns, whatever it has parsed before", ()
     end: fc.oneof(fc.constant(200), fc.nat({ max: 200 })),
     maxBytes: fc.constantFrom(500, 1500, 100_000),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(head, { maxLength: 20 }), (heads) => {
       const parser = new HeadParser();
       for (const { type, sender, payloadBytes, change, end, maxBytes } of heads) {

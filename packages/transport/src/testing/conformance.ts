@@ -105,7 +105,7 @@ export function transportConformance(factory: TransportFactory): void {
       await prove(alice, bob);
       const sizes = [4, 100, 8 * KIB - 1, 8 * KIB, 60 * KIB, 300 * KIB, 5, 64 * KIB, 17];
       const count = 45;
-      for (let sent = 0; sent < count; ) {
+      for (let sent = 0; sent < count;) {
         const size = sizes[sent % sizes.length] ?? 4;
         if (alice.transport.send(BOB, FRAME_CONSENSUS, [numbered(sent), bytes(size, sent)])) sent++;
         else await fixture.progress();

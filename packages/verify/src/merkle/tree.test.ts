@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { consistencyClimb, Frontier, foldConsistency, foldPath, inclusionClimb, rootOf, subtreesOf } from "./tree.js";
 
@@ -15,7 +15,7 @@ test("the tree of seven leaves is that of RFC 9162 §2.1.5", () => {
   expect(() => rootOf(join, [])).toThrow(RangeError);
 });
 
-test("inclusion proofs and consistency proofs lead to the roots", () => {
+test("inclusion proofs and consistency proofs lead to the roots", async () => {
   const property = fc.property(places, ([size, index]) => {
     const leaves = leavesOf(size);
     const newer = rootOf(join, leaves);
@@ -24,10 +24,10 @@ test("inclusion proofs and consistency proofs lead to the roots", () => {
     const proof = { anchor: rootOf(join, leaves, climb.from.start, climb.from.end), path: pathOf(leaves, climb) };
     expect(foldConsistency(join, proof)).toEqual({ older: rootOf(join, leaves, 0, index + 1), newer });
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
-test("a frontier gets the root from one leaf and the subtrees around it, and refuses one more or less", () => {
+test("a frontier gets the root from one leaf and the subtrees around it, and refuses one more or less", async () => {
   const property = fc.property(places, ([size, index]) => {
     const leaves = leavesOf(size);
     const cover = (from, to) => subtreesOf(from, to).map(({ start, end }) => rootOf(join, leaves, start, end));
@@ -39,7 +39,7 @@ test("a frontier gets the root from one leaf and the subtrees around it, and ref
     expect(tree.skipTo(size, cover(index + 1, size))).toBe(true);
     expect(tree.root()).toBe(rootOf(join, leaves));
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test("sizes may pass 2^32", () => {

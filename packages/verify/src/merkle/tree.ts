@@ -99,7 +99,7 @@ function leftSize(size: number): number {
 /** Covers the leaves from `start` to before `end` with as few complete subtrees as possible. */
 export function subtreesOf(start: number, end: number): LeafRange[] {
   const subtrees: LeafRange[] = [];
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     let leaves = 1;
     while (at % (2 * leaves) === 0 && at + 2 * leaves <= end) leaves *= 2;
     subtrees.push({ start: at, end: at + leaves });

@@ -1,6 +1,6 @@
 import { pemEncode, spkiHash } from "@sealane/crypto";
 import { fromUtf8, parseTxId, utf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { trailHead } from "../../../ledger/src/entry/add-stamp.js";
 import { bucketOf, trailBefore } from "../../../ledger/src/entry/stamp.js";
@@ -48,11 +48,11 @@ function ledgerOf(given: readonly { changes: Changes; caller: string | undefined
 }
 
 describe("any history", () => {
-  test("the trail of a key visits all its changes", () => {
+  test("the trail of a key visits all its changes", async () => {
     const property = fc.property(steps, fc.constantFrom(...KEYS), (given, key) => {
       const { entries, changes, state } = ledgerOf(given);
       const visited: number[] = [];
-      for (let at = trailHead(state, "m", utf8(key)); at !== 0; ) {
+      for (let at = trailHead(state, "m", utf8(key)); at !== 0;) {
         visited.push(at);
         at = trailBefore(entries[at - 1] as never, "m", utf8(key)) as number;
       }
@@ -60,13 +60,13 @@ describe("any history", () => {
       expect(visited).toEqual(expect.arrayContaining(own.map(({ txId }) => txId.seqno)));
       if (!TWINS.includes(key)) expect(visited).toHaveLength(own.length);
     });
-    fc.assert(property, { seed: 1, numRuns: 60 });
+    await fc.assert(property, { seed: 1, numRuns: 60 });
   });
 
   test("a proof shows what a key held, and an export each change of its period", async () => {
     const times = fc.integer({ min: 0, max: 9 }).map((seconds) => 1_000 * seconds);
     const prefixes = fc.constantFrom("", "", "a", "b", "z");
-    const property = fc.asyncProperty(steps, fc.constantFrom(...KEYS), times, times, prefixes, async (...drawn) => {
+    const property = fc.property(steps, fc.constantFrom(...KEYS), times, times, prefixes, async (...drawn) => {
       const [given, key, since, length, prefix] = drawn;
       const ledger = ledgerOf(given);
       const { change, next } = ledger.around("m", key, { time: since });

@@ -73,6 +73,6 @@ test("the service signs no proof from the entries of two ledgers", () => {
   steps.next();
   steps.next(newer);
   expect(() => {
-    for (let step = steps.next(older); step.done !== true; ) step = steps.next(newer);
+    for (let step = steps.next(older); step.done !== true;) step = steps.next(newer);
   }).toThrow(expect.objectContaining({ code: "root-mismatch" }));
 });

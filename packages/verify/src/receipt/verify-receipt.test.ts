@@ -1,6 +1,6 @@
 import { nobleSuite, pemEncode, signatureToDer } from "@sealane/crypto";
 import { base64, concatBytes, fromBase64, fromHex, hex, utf8 } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { at, createService, node as otherNode, suite } from "../../../ledger/test/fixture.js";
 import { CLAIMS, receiptWorld, signAgain } from "../../../ledger/test/receipts.js";
@@ -302,7 +302,7 @@ describe("refuses hostile receipts quickly with a ReceiptError", () => {
     const { json } = world.receipt(2);
     const names = Object.keys(json);
     await fc.assert(
-      fc.asyncProperty(fc.jsonValue(), fc.nat(names.length - 1), async (value, index) => {
+      fc.property(fc.jsonValue(), fc.nat(names.length - 1), async (value, index) => {
         await outcome(JSON.stringify(value));
         await outcome(JSON.stringify({ ...json, [at(names, index)]: value }));
       }),
@@ -312,7 +312,7 @@ describe("refuses hostile receipts quickly with a ReceiptError", () => {
   test("any bytes, and receipts that were cut and joined", async () => {
     const cose = coseOf(2);
     await fc.assert(
-      fc.asyncProperty(fc.uint8Array({ maxLength: 200 }), fc.nat(cose.length), async (bytes, cut) => {
+      fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(cose.length), async (bytes, cut) => {
         await outcome(bytes);
         await outcome(Uint8Array.of(...cose.subarray(0, cut), ...bytes));
       }),

@@ -129,7 +129,7 @@ export async function inheritTimestamps(place: LogPlace, tree: TreeHead, former:
   const formerTree = parseCheckpoint(await readNote(former));
   const [ours, theirs] = [new TileReader(place, tree), new TileReader(former, formerTree)];
   let shared = 1; // Leaf 0 is the same in every log.
-  for (let most = Math.min(tree.size, formerTree.size); shared < most; ) {
+  for (let most = Math.min(tree.size, formerTree.size); shared < most;) {
     const size = Math.ceil((shared + most) / 2);
     if (equalBytes(await ours.rootAt(size), await theirs.rootAt(size))) shared = size;
     else most = size - 1;

@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { utf8 } from "../bytes.js";
 import { JSON_TEXT_DEPTH_MAX, JSON_VALUES_MAX, parseExactJson } from "./exact-json.js";
 
 const read = (text: string): unknown => parseExactJson(utf8(text));
 
-test("what JSON.stringify writes is read as JSON.parse reads it", () => {
-  fc.assert(
+test("what JSON.stringify writes is read as JSON.parse reads it", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), fc.constantFrom(0, 1, "\t"), (value, space) => {
       const text = JSON.stringify(value, null, space);
       fc.pre(!text.includes("__proto__"));
@@ -15,9 +15,9 @@ test("what JSON.stringify writes is read as JSON.parse reads it", () => {
   );
 });
 
-test("any text is read as JSON.parse reads it, or refused", () => {
+test("any text is read as JSON.parse reads it, or refused", async () => {
   const parts = fc.constantFrom("[", "]", "{", "}", ",", ":", " ", '"', "\\", '"a"', '"a":', "1", "-1e9", "null", "é");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(parts, { maxLength: 12 }), (list) => {
       const text = list.join("");
       let value: unknown;

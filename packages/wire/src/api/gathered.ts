@@ -63,7 +63,7 @@ export function encodeGathered(calls: readonly GatheredCall[]): Uint8Array {
 /** The bodies share the memory of `bytes`. @throws {WireError} `malformed` */
 export function decodeGathered(bytes: Uint8Array): readonly GatheredCall[] {
   const calls: GatheredCall[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = bytes.indexOf(LINE_END, at);
     const first = bytes.indexOf(SPACE, at);
     if (end < 0 || first < 0 || first > end || calls.length === GATHERED_CALLS_MAX) throw malformed();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fieldsOf } from "../unknown.js";
 import { parseExactJson } from "./exact-json.js";
@@ -29,9 +29,9 @@ test.each([
   expect(parseJsonNumbers(text, plainNumber)).toStrictEqual(plain);
 });
 
-test("every number keeps its value, wherever it stands and whatever stands beside it", () => {
+test("every number keeps its value, wherever it stands and whatever stands beside it", async () => {
   const space = fc.constantFrom("", " ", "\r\n\t");
-  fc.assert(
+  await fc.assert(
     fc.property(numberText, numberText, fc.string(), space, (a, b, other, gap) => {
       const decoys = `"0",${JSON.stringify(`${other}:${a},"`)}`;
       const text = `{"z":${gap}${a}${gap},"1":[${decoys},${gap}${b}],"${b}":0}`;
@@ -44,8 +44,8 @@ test("every number keeps its value, wherever it stands and whatever stands besid
   );
 });
 
-test("without `exactNumber`, a number keeps its value, is a double with 17 digits, or is refused", () => {
-  fc.assert(
+test("without `exactNumber`, a number keeps its value, is a double with 17 digits, or is refused", async () => {
+  await fc.assert(
     fc.property(numberText, (text) => {
       let value: number;
       try {
@@ -60,8 +60,8 @@ test("without `exactNumber`, a number keeps its value, is a double with 17 digit
   );
 });
 
-test("every way to print a double gives that double", () => {
-  fc.assert(
+test("every way to print a double gives that double", async () => {
+  await fc.assert(
     fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (number) => {
       fc.pre(number !== 0);
       const forms = [String(number), number.toExponential(), number.toExponential(16).toUpperCase()];
@@ -72,12 +72,12 @@ test("every way to print a double gives that double", () => {
   );
 });
 
-test("damaged JSON is refused, or read as JSON.parse reads it but for the digits", () => {
+test("damaged JSON is refused, or read as JSON.parse reads it but for the digits", async () => {
   const sample = '{"a":[12345678901234567890,-0.12345678901234567891e-3,"\\"1e5"],"2":{"b":1E2,"c":true}}';
   const edit = fc.tuple(fc.nat(sample.length), fc.nat(3), fc.constantFrom(...'"\\[]{},:-+.eE019 ', "", "9".repeat(20)));
   const rounded = (value: unknown): unknown => JSON.parse(writeJson(value));
   let read = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { minLength: 1, maxLength: 3 }), (edits) => {
       const text = edits.reduce((now, [at, cut, put]) => now.slice(0, at) + put + now.slice(at + cut), sample);
       let value: unknown;

@@ -1,6 +1,6 @@
 /**
  * Numbers in JSON that JavaScript's `number` cannot hold, such as 64-bit ids and long decimals.
- * `JSON.parse` rounds them, and in Node.js 20 a reviver cannot see their digits.
+ * `JSON.parse` rounds them, and not every runtime shows a reviver their digits.
  */
 import { WireError } from "../errors.js";
 import { parseJson } from "./document.js";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { actionName, parseActionName } from "./governance.js";
 import { isName, isRecordKey } from "./names.js";
@@ -32,10 +32,10 @@ test("a key is any text that can be shown on one line", () => {
   expect([good.filter((key) => !isRecordKey(key)), bad.filter(isRecordKey)]).toEqual([[], []]);
 });
 
-test("the name of an action gives its user back, so no two users have the same ballot", () => {
+test("the name of an action gives its user back, so no two users have the same ballot", async () => {
   const unit = fc.constantFrom(":", ",", "%", "%3A", "%2C", "%25", "a", "ë", "@", " ");
   const name = fc.string({ unit, maxLength: 6 }).filter((text) => isName(text, 64));
-  fc.assert(
+  await fc.assert(
     fc.property(name, fc.array(name, { maxLength: 3 }), (userId, roles) => {
       const action = { type: "set-user", userId, user: { roles, credentials: [] } } as const;
       expect(parseActionName(actionName(action))).toEqual(action);

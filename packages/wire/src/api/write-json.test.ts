@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { Decimal } from "./json-numbers.js";
 import { writeJson } from "./write-json.js";
 
-test("a JSON value is written as JSON.stringify writes it, also beside a bigint", () => {
-  fc.assert(
+test("a JSON value is written as JSON.stringify writes it, also beside a bigint", async () => {
+  await fc.assert(
     fc.property(fc.json(), (text) => {
       const value = JSON.parse(text);
       expect([writeJson(value), writeJson([value, 1n])]).toEqual([text, `[${text},1]`]);

@@ -96,11 +96,7 @@ export interface ProposeRequestVote {
 }
 
 export type ConsensusMessage =
-  | AppendEntries
-  | AppendEntriesResponse
-  | RequestVote
-  | RequestVoteResponse
-  | ProposeRequestVote;
+  AppendEntries | AppendEntriesResponse | RequestVote | RequestVoteResponse | ProposeRequestVote;
 
 /** Length of `entriesDigest`, a SHA-256 hash over the entries after the header. */
 export const ENTRIES_DIGEST_BYTES = 32;

@@ -59,7 +59,7 @@ export async function transactionsAt(
   query: string,
 ): Promise<Readonly<Record<string, unknown>>[]> {
   const transactions = [];
-  for (let from: unknown = 1; from !== null; ) {
+  for (let from: unknown = 1; from !== null;) {
     const page = fieldsOf(await client.call(`GET /changes?${query}&from=${from}`));
     transactions.push(...[page.transactions].flat().map(fieldsOf));
     from = page.next;

@@ -50,12 +50,6 @@ export const PROGRAMS = {
     probe: ["list", "golang.org/x/mod/sumdb/note"],
   },
   ip: { debian: ["iproute2"] },
-  // Node.js 24.7 or later, with an ML-KEM of its own. The tests themselves may run on an older one.
-  node24: {
-    conda: "nodejs=24",
-    probe: ["-e", "crypto.generateKeyPairSync('ml-kem-1024')"],
-    places: () => [process.execPath, ...onPath("node")],
-  },
   openssl: { debian: ["openssl"], probe: ["list", "-providers"] }, // only OpenSSL 3 has providers
   pdftotext: { debian: ["poppler-utils"] },
   "pkcs11-tool": { debian: ["opensc"] },

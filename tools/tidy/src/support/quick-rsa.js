@@ -17,7 +17,7 @@ const { generateKeyPair, generateKeyPairSync, createPrivateKey, createPublicKey 
 
 if (folder !== undefined) {
   crypto.generateKeyPairSync = /** @type {typeof generateKeyPairSync} */ (
-    (/** @type {[string, crypto.RSAKeyPairKeyObjectOptions?]} */ ...args) => {
+    (/** @type {[string, object?]} */ ...args) => {
       return isUsual(...args) ? keyPair(folder) : Reflect.apply(generateKeyPairSync, crypto, args);
     }
   );

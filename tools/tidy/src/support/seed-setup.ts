@@ -2,7 +2,7 @@
  * Property tests try the same cases in each run, so a failure has to do with the change under test.
  * Set SEALANE_SEED to another number to try other cases.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const { SEALANE_SEED: seed = "1" } = process.env;
 // The simulator makes a thousand seeds of 32 bits from it.

@@ -47,7 +47,7 @@ export function tierConfig(tier, { folders = "", isBuilt = false } = {}) {
       name: tier,
       include: [`${folders}{src,test}/${TIERS[tier].include}`],
       exclude: [...configDefaults.exclude, ...TIERS[tier].exclude],
-      setupFiles: [here("./seed-setup.ts"), here("./links-setup.ts"), here("./tables-setup.ts")],
+      setupFiles: [here("./seed-setup.ts"), here("./tables-setup.ts")],
       env: ENV[tier],
       // Loading the modules takes longer than most test files, so the files of one process share them.
       isolate: false,

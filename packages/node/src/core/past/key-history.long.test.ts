@@ -1,5 +1,5 @@
 import { seqno } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { changesIn, historyOf, keyOf, V2 } from "../../../test/core/history-world.js";
 import { BUCKET_MATES, pagesOf, StampedLedger, seqnoAt, timeAt } from "../../../test/core/stamped-ledger.js";
@@ -37,7 +37,7 @@ function stopsOf(key: string, from: number, steps: number): (past: Past) => Ques
   });
 }
 
-it("trails give the true changes, whatever the node remembers from earlier questions", () => {
+it("trails give the true changes, whatever the node remembers from earlier questions", async () => {
   // Runs of like entries make trails long enough for landmarks, shortcuts and probes.
   const step = fc.record({ written: fc.subarray(KEYS), removed: fc.subarray(KEYS) });
   const run = fc.record({ steps: fc.array(step, { minLength: 1, maxLength: 2 }), times: fc.constantFrom(1, 1, 3, 70) });
@@ -55,7 +55,7 @@ it("trails give the true changes, whatever the node remembers from earlier quest
     memoryFrom: fc.integer({ min: 1, max: 500 }),
     questions: fc.array(question, { minLength: 5, maxLength: 5 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(arbitrary, ({ runs, firstStamp, memoryFrom, questions }) => {
       const ledger = new StampedLedger(firstStamp);
       const node = ledger.node(memoryFrom);

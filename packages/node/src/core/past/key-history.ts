@@ -105,7 +105,7 @@ export function* around(trail: Trail, moment: Moment | undefined, needsNext: boo
   const last = moment !== undefined && "txId" in moment ? moment.txId.seqno : trail.committed;
   if (!needsNext && last < trail.at && last <= trail.unlinked) trail.startAt(last);
   let next: DecodedEntry | undefined;
-  for (let late = 0; trail.at > 0; ) {
+  for (let late = 0; trail.at > 0;) {
     const { entry, isChange } = yield* trail.step();
     if (!isChange) continue;
     if (!isLate({ seqno: entry.seqno, time: timeOf(entry.writeSet) })) return { change: entry, next };

@@ -74,7 +74,7 @@ export class Execution {
         route.run(state, request, this.circumstances(route, state, request, nowMs)),
       );
       const given = jsonAnswer(details.status ?? 200, body);
-      // After a spread, each new member costs a new hidden class in Node.js 20.
+      // After a spread, each new member costs a new hidden class in V8.
       return details.headers === undefined ? given : { headers: details.headers, ...given };
     };
     answer(this.orExplain(route, run));

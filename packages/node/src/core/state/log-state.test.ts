@@ -1,7 +1,7 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { Store } from "@sealane/kv";
 import { type NodeId, type Seqno, seqno, utf8, view } from "@sealane/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { SINGLE } from "../../base/tables.js";
 import { nodeIdOf } from "./identity.js";
@@ -40,8 +40,8 @@ function writeSetOf({ type, node, status, isGone }: typeof change extends fc.Arb
   return tx.writeSet();
 }
 
-it("the nodes are always those on record, after any changes, rollbacks and commits", () => {
-  fc.assert(
+it("the nodes are always those on record, after any changes, rollbacks and commits", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 20 }), (steps) => {
       const state = new LogState({ suite, id, ledgerSecrets });
       const { store, ledger } = state;

@@ -115,10 +115,6 @@ export async function removeOthers(directory: string, own: string): Promise<void
   }
 }
 
-/**
- * `rm` would look at the socket first. After that, Node.js 20 no longer resolves the links of
- * packages, and a later `import()` fails (github.com/nodejs/node/issues/51142).
- */
 async function removeSocket(path: string): Promise<void> {
   await unlink(path).catch(unlessMissing);
 }
@@ -170,7 +166,7 @@ function ask(path: string, hasPriority: boolean): Promise<"held" | "gone" | "ref
 export async function withShortPath<T>(directory: string, use: (path: string) => Promise<T>): Promise<T> {
   const isShort = (path: string): boolean => Buffer.byteLength(path) + NAME_BYTES_MAX <= ADDRESS_BYTES_MAX;
   if (isShort(directory)) return use(directory);
-  // Node.js 20 cuts a longer address off, and listens somewhere else.
+  // The system takes no longer address.
   const place = await mkdtemp(join(isShort(join(tmpdir(), "sealane-XXXXXX", "d")) ? tmpdir() : "/tmp", "sealane-"));
   const link = join(place, "d");
   try {

@@ -212,7 +212,7 @@ async function moveIn(
  * @returns what it saw last. Undefined if there is no file.
  */
 async function watch(file: OccupantFile, forMs: number, isOver: (seen?: Seen) => boolean): Promise<Seen | undefined> {
-  for (const endMs = performance.now() + forMs; ; ) {
+  for (const endMs = performance.now() + forMs; ;) {
     // Since version 22, Node.js warns of a negative delay.
     await delay(Math.max(0, Math.min(LOOK_MS, endMs - performance.now())));
     const isLast = performance.now() >= endMs;

@@ -20,7 +20,7 @@ export class PieceDigests {
 
   /** Takes the next bytes of the file. */
   add(bytes: Uint8Array): void {
-    for (let left = bytes; left.length > 0; ) {
+    for (let left = bytes; left.length > 0;) {
       const part = left.subarray(0, PIECE_BYTES - (this.#size % PIECE_BYTES));
       this.#rest.update(part);
       this.#size += part.length;

@@ -104,7 +104,6 @@ function statusOf(pid: string) {
   return { pid: Number.parseInt(text, 10), hasEnded, threads: Number(fields[17]), start: fields[19] };
 }
 
-/** With `bigint`, a descriptor that is a socket by now does not disturb Node.js 20's imports. */
 function placeOf(path: string): string {
   const { dev, ino } = statSync(path, { bigint: true });
   return `${dev}:${ino}`;

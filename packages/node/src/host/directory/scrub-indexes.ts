@@ -16,7 +16,7 @@ export async function scrubIndexes(
   clock: Clock,
 ): Promise<string | undefined> {
   const paced = pacer(housekeeping, signal, clock);
-  for (const steps = store.paged?.findStaleIndex(store.read("latest")); ; ) {
+  for (const steps = store.paged?.findStaleIndex(store.read("latest")); ;) {
     await paced(async () => {});
     signal.throwIfAborted(); // Another core may have the page file by now.
     const endMs = clock.fineMs() + INDEX_STEP_MS;

@@ -37,7 +37,7 @@ export async function joinService(options: JoinOptions): Promise<JoinedNetwork> 
   const client = new NodeClient(options, ANSWER_BYTES_MAX);
   try {
     let isOld: boolean | undefined;
-    for (let retryMs = POLL_MS, failures = 0; ; ) {
+    for (let retryMs = POLL_MS, failures = 0; ;) {
       const url = urls[failures % urls.length] ?? options.url;
       isOld ??= await runsFirstRelease(url, options);
       if (isOld) throw oldService(url);

@@ -164,7 +164,7 @@ export class HeldFiles {
   async #firstIn(archives: readonly Archive[], firstOnDisk: number): Promise<number> {
     const shelves = archives.map((archive) => ({ archive, byLast: new Map(archive.sound.map((c) => [c.last, c])) }));
     let first = firstOnDisk;
-    for (let isLonger = true; isLonger; ) {
+    for (let isLonger = true; isLonger;) {
       isLonger = false;
       for (const { archive, byLast } of shelves) {
         if (!byLast.has(first - 1)) continue;

@@ -68,7 +68,7 @@ export class ChunkRepairs {
     const { damage, ledgerPath } = this.#parts.dataDir;
     let at = top.seqno;
     for (const { first, last } of ranges.toReversed()) {
-      for (at = Math.min(at, last); at >= first; ) {
+      for (at = Math.min(at, last); at >= first;) {
         const place = await this.chunks.locate(at, top, front, archive);
         if (place === undefined) return damage.handleChecked({ first: 1, last: at });
         const isHeld = place.file !== undefined || place.folder === (archive ?? ledgerPath);

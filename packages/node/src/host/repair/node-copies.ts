@@ -29,7 +29,7 @@ function copiesAt(client: PastClient, apiAddress: string): EntrySource {
     const bytes = held.entries.reduce((sum, { length }) => sum + length, 0);
     const growth = Math.min(2, (0.9 * ANSWER_BYTES) / Math.max(1, bytes));
     let count = at === held.from - 1 ? Math.max(1, Math.floor(held.entries.length * growth)) : 1;
-    for (held = { from: 0, entries: [] }; ; ) {
+    for (held = { from: 0, entries: [] }; ;) {
       const from = Math.max(floor, at - count + 1);
       const entries = await client.entries(apiAddress, {
         from: seqno(from),

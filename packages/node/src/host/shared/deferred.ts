@@ -1,4 +1,4 @@
-/** A promise with its resolvers. Node 20 does not have `Promise.withResolvers`. */
+/** A promise with its resolvers, whose rejection nobody has to wait for. */
 export class Deferred<T> {
   readonly promise: Promise<T>;
   resolve!: (value: T) => void;

@@ -29,7 +29,7 @@ const claims: Socket[] = [];
  */
 export async function freePorts(count: number): Promise<number[]> {
   const ports = new Set<number>();
-  for (let misses = 0; ports.size < count; ) {
+  for (let misses = 0; ports.size < count;) {
     const port = randomInt(PORT_MIN, PORT_END);
     let claim: Socket | undefined;
     try {

@@ -41,7 +41,7 @@ function watch(to) {
   /** @param {crypto.KeyObject} key */
   const notePrivateKey = (key) => {
     if (!CURVES.includes(key.asymmetricKeyDetails?.namedCurve ?? "")) return;
-    // An export as JWK can cause a deadlock in Node 20. In SEC1, the scalar is an OCTET STRING after a
+    // An export as JWK can cause a deadlock in Node.js. In SEC1, the scalar is an OCTET STRING after a
     // SEQUENCE and the INTEGER 1 (RFC 5915 §3).
     const sec1 = key.export({ format: "der", type: "sec1" });
     const at = (sec1[1] ?? 0) < 0x80 ? 5 : 6;

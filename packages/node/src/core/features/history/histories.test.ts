@@ -2,7 +2,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { Ledger } from "@sealane/ledger/append";
 import { fromUtf8, hex, seqno, type TxId, utf8, view } from "@sealane/wire";
 import { parseEntriesPage, parseHistoricalEntry, parseKeyHistoryPage } from "@sealane/wire/api";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   type Asked,
@@ -76,7 +76,7 @@ describe("the history of a key", () => {
     expect(page.changes.find(({ txId }) => txId === "2.40")).toEqual({ txId: "2.40", removed: true });
   });
 
-  it("is the same page by page, in both directions, from memory and from files", () => {
+  it("is the same page by page, in both directions, from memory and from files", async () => {
     const arbitrary = fc.record({
       from: fc.integer({ min: 1, max: LAST }),
       length: fc.integer({ min: 0, max: LAST }),
@@ -85,13 +85,13 @@ describe("the history of a key", () => {
       memoryFrom: fc.integer({ min: 1, max: LAST + 1 }),
       readMax: fc.integer({ min: 1, max: 70 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, ({ from, length, limit, order, memoryFrom, readMax }) => {
         const world = new HistoryWorld({ memoryFrom });
         const last = Math.min(LAST, from + length);
         const all: unknown[] = [];
         const rest = { from, to: last };
-        for (let next: number | null = 0; next !== null; ) {
+        for (let next: number | null = 0; next !== null;) {
           const query = historyOf(1, { from: `${rest.from}`, to: `${rest.to}`, limit: `${limit}`, order });
           const page = parseKeyHistoryPage(world.page(query, readMax));
           expect(page.changes.length).toBeLessThanOrEqual(limit);

@@ -72,7 +72,7 @@ class Bench {
   /** Runs for some time, in which only these nodes answer. @returns who was replaced by whom. */
   run(durationMs: number, ...answering: number[]): string[] {
     const replaced: string[] = [];
-    for (const endMs = this.nowMs + durationMs; this.nowMs < endMs; ) {
+    for (const endMs = this.nowMs + durationMs; this.nowMs < endMs;) {
       this.nowMs += 100;
       for (const at of answering) this.lastAckMs[at] = this.nowMs;
       this.replacements.handleTick(this.nowMs);

@@ -62,7 +62,7 @@ class Bench {
 
   /** Runs for some time, in which these nodes answer. @returns the formats of the service. */
   run(durationMs: number, ...answering: readonly NodeId[]): number {
-    for (const endMs = this.#nowMs + durationMs; this.#nowMs < endMs; ) {
+    for (const endMs = this.#nowMs + durationMs; this.#nowMs < endMs;) {
       this.#nowMs += 500;
       for (const id of answering) {
         this.#lastAckMs.set(id, this.#nowMs);
