@@ -57,7 +57,9 @@ test.each(["with", "without"])("%s a page file, status fails from the discovery 
   const again = await resumed(options);
   expect(await again.status()).toMatchObject({ code: 1, out: expect.stringContaining("sealane ledger repair") });
   await flip();
-  await expect.poll(again.status).toMatchObject({ code: 0, out: expect.stringContaining("whole on 1 of 1 node") });
+  await expect
+    .poll(() => again.status())
+    .toMatchObject({ code: 0, out: expect.stringContaining("whole on 1 of 1 node") });
 });
 
 test("ledger archive makes room all the same, but fails and names the chunk", async () => {
@@ -69,7 +71,7 @@ test("ledger archive makes room all the same, but fails and names the chunk", as
   }
   expect(await readFile(join(dir, "archive", name))).toEqual(bytes);
   const { status } = await resumed(options);
-  await expect.poll(status).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
+  await expect.poll(() => status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") });
 });
 
 test("a start that has skipped a damaged snapshot takes another one", async () => {
@@ -84,7 +86,7 @@ test("a start that has skipped a damaged snapshot takes another one", async () =
     err: expect.stringMatching(`${name} is damaged.*move it elsewhere`),
   });
   const { status } = await resumed(options);
-  await expect.poll(status).toMatchObject({ code: 0, out: expect.stringContaining(`repaired ${name}`) });
+  await expect.poll(() => status()).toMatchObject({ code: 0, out: expect.stringContaining(`repaired ${name}`) });
   expect(await command("ledger", "verify", options.dataDir)).toMatchObject({ code: 0 });
 });
 

@@ -90,7 +90,7 @@ test("a start gives back the room of a file that is mostly empty, and only once"
   expect(world.disk.bytes.length).toBeLessThan(before / 5);
   world.check();
   world.restart();
-  expect(world.store.paged.hasNewTrees).toBe(false);
+  expect(world.store.paged.hasNewIndexes).toBe(false);
   world.check();
 });
 

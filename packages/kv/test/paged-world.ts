@@ -137,7 +137,9 @@ export class World {
     const checkpoint = readCheckpoint(file);
     if (checkpoint !== undefined) expect(fromUtf8(checkpoint.owner)).toBe(`at ${checkpoint.seqno}`);
     this.store = new Store(maps, file, checkpoint);
-    const derived = new Set(Array.from(this.store.paged.adopt(), ({ type, map }) => `${type} ${map}`));
+    const { paged } = this.store;
+    const derived = new Set([...paged.adoptIndexes()].map(({ type, map }) => `${type} ${map}`));
+    Array.from(paged.shrink());
     this.states.length = this.store.lastSeqno + 1;
     return [...derived];
   }

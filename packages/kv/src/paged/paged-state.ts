@@ -24,9 +24,6 @@ const EMPTY_FACTOR = 4;
 /** Less free room than this, or than the cache has, is not worth that. */
 const FREE_BYTES_MIN = 8 * 1024 * 1024;
 
-/** What a start does at one of its pauses. */
-export type StartWork = IndexWork | { readonly type: "repack"; readonly map?: undefined; readonly done: number };
-
 /**
  * After `sync`, make the file durable, and pass to `next` whether that has worked. An `early-sync`
  * only keeps later syncs short, so a caller for whom nobody waits may take it as a pause. The
@@ -52,10 +49,10 @@ export class PagedState {
   /** The newest durable checkpoint. Its pages stay as they are until the next one is durable. */
   #last: { readonly number: number; readonly pin: SlotSet } | undefined;
   #undeclared: readonly StoredIndexes[] = [];
-  /** Whether `adopt` has built trees that no checkpoint has yet. */
-  hasNewTrees = false;
+  /** Whether the start has derived indexes, or moved pages, that no checkpoint has yet. */
+  hasNewIndexes = false;
 
-  /** @param from - Call `adopt` before any other use of the store. */
+  /** @param from - Call `adoptIndexes` before any other use of the store. */
   constructor(maps: Maps, file: PageFile, from: Checkpoint | undefined) {
     this.#maps = maps;
     this.#file = file;
@@ -109,15 +106,20 @@ export class PagedState {
     return this.#maps.pages.held;
   }
 
-  /** Makes the indexes fit the program, and moves the pages of a mostly empty file to its start. */
-  *adopt(): Generator<StartWork, void, undefined> {
-    const { writes, storage } = this.#file;
+  /** Yields at each pause, while it compares indexes with their maps or derives them again. */
+  *adoptIndexes(): Generator<IndexWork, void, undefined> {
+    const { writes } = this.#file;
     this.#undeclared = yield* adoptIndexes(this.#maps, this.#undeclared, this.#random);
+    this.hasNewIndexes = this.unwrittenPages > 0 || this.#file.writes > writes;
+  }
+
+  /** Moves the pages of a mostly empty file to its start. Call it right after `adoptIndexes`. */
+  *shrink(): Generator<IndexWork, void, undefined> {
     const { committed, end } = this.#maps.pages.slots;
-    const used = committed.size;
-    if (end > EMPTY_FACTOR * used && (end - used) * SLOT_BYTES >= Math.min(FREE_BYTES_MIN, storage.cacheBytes))
-      for (const done of repack(this.#maps)) yield { type: "repack", done };
-    this.hasNewTrees = this.unwrittenPages > 0 || this.#file.writes > writes;
+    const freeBytesMin = Math.min(FREE_BYTES_MIN, this.#file.storage.cacheBytes);
+    if (end <= EMPTY_FACTOR * committed.size || (end - committed.size) * SLOT_BYTES < freeBytesMin) return;
+    for (const done of repack(this.#maps)) yield { map: "", type: "derive", done, isShrinking: true };
+    this.hasNewIndexes = true;
   }
 
   /** The store may change at each pause. @returns a map whose indexes have an outdated version. */
@@ -182,7 +184,7 @@ export class PagedState {
     yield "sync";
     if (this.#last !== undefined) pages.unpin(this.#last.pin);
     this.#last = { number, pin };
-    this.hasNewTrees = false;
+    this.hasNewIndexes = false;
     while (this.#file.storage.discardFrom(pages.slots.end * SLOT_BYTES)) yield "pause";
     return true;
   }

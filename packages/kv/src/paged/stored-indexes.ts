@@ -33,6 +33,8 @@ export interface IndexWork {
   readonly type: "compare" | "stale" | "derive";
   /** The part that is done, from 0 to 1. */
   readonly done?: number;
+  /** All trees are built again, to make the file shorter. `map` is empty then. */
+  readonly isShrinking?: true;
 }
 
 /** The indexes of one map. */

@@ -89,7 +89,7 @@ export class Checkpoints {
     this.#scale = Math.min(1, paged.cache.bytesMax / FULL_CACHE_BYTES);
     this.#work = paged.hasCheckpoint ? 0 : store.latestBytes / SNAPSHOT_BYTES_PER_WORK;
     // A start compares the entry of its checkpoint, and the ledger may lack that of a snapshot.
-    this.#last = paged.hasNewTrees ? seqno(0) : store.committedSeqno;
+    this.#last = paged.hasNewIndexes ? seqno(0) : store.committedSeqno;
   }
 
   get cache(): CacheState {
@@ -98,9 +98,9 @@ export class Checkpoints {
 
   /** Whether a checkpoint would save a start more time than it takes. */
   get isWorthwhile(): boolean {
-    const { hasCheckpoint, hasNewTrees, replacedPages } = this.#paged;
+    const { hasCheckpoint, hasNewIndexes, replacedPages } = this.#paged;
     const least = this.#scale * (hasCheckpoint ? WORTHWHILE_WORK : FIRST_WORK);
-    return this.#hasNews && (hasNewTrees || this.#work + PAGE_WORK * replacedPages >= least);
+    return this.#hasNews && (hasNewIndexes || this.#work + PAGE_WORK * replacedPages >= least);
   }
 
   /** Whether even a busy node should write one, unless the last one is too recent. */

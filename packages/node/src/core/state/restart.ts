@@ -4,7 +4,7 @@
  * before `finish` returns.
  */
 import { Store } from "@sealane/kv";
-import type { Checkpoint, StartWork } from "@sealane/kv/internal";
+import type { Checkpoint, IndexWork } from "@sealane/kv/internal";
 import { decodeEntry, LedgerError, LedgerSecrets } from "@sealane/ledger";
 import { type LedgerEnd, mayLackEntries } from "@sealane/ledger/internal";
 import { equalBytes, type NodeId, seqno, view } from "@sealane/wire";
@@ -26,8 +26,6 @@ export interface StoredSnapshot {
   readonly name: string;
   readonly seqno: number;
 }
-
-type CheckpointStart = Generator<StartWork, string | undefined, undefined>;
 
 /** What the disk of a node has. */
 export interface StoredNode<Snapshot extends StoredSnapshot> {
@@ -93,7 +91,10 @@ export class Restart<Snapshot extends StoredSnapshot> {
    * @returns why the node does not start from it. The page file must be emptied then.
    * @throws FaultError `release-too-old`, and `LostPageError`.
    */
-  *handleCheckpoint(checkpoint: Checkpoint, bytes: Uint8Array | undefined): CheckpointStart {
+  *handleCheckpoint(
+    checkpoint: Checkpoint,
+    bytes: Uint8Array | undefined,
+  ): Generator<IndexWork, string | undefined, undefined> {
     const { suite, app, pages, ledgerSecrets } = this.#keys;
     const { firstSeqno, lastSeqno } = this.#stored;
     const [snapshot] = this.candidates;
@@ -110,7 +111,8 @@ export class Restart<Snapshot extends StoredSnapshot> {
     if (entry?.signature === undefined || !equalBytes(entry.leaf, carried.leaf))
       return `the ledger does not have the entry ${at} that it was made from`;
     const store = new Store(app?.indexedMaps, pages, checkpoint);
-    yield* store.paged?.adopt() ?? [];
+    yield* store.paged?.adoptIndexes() ?? [];
+    yield* store.paged?.shrink() ?? [];
     const { leaf, viewHistory } = carried;
     const base = { seqno: at, view: entry.view, tree: entry.signature.tree, leaf, viewHistory, bytes: carried.bytes };
     this.#replay = unlessThrown(LedgerError, () => new Replay(this.#keys, this.#hardState, { base, store, carried }));

@@ -1,6 +1,6 @@
 /** Loads the state with which a node starts, from its checkpoint or from a snapshot. */
 import type { CryptoSuite } from "@sealane/crypto";
-import { type Checkpoint, LostPageError, type PageFile, readCheckpoint, type StartWork } from "@sealane/kv/internal";
+import { type Checkpoint, type IndexWork, LostPageError, type PageFile, readCheckpoint } from "@sealane/kv/internal";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
 import type { SnapshotDirectory } from "@sealane/ledger/files";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
@@ -22,7 +22,6 @@ const REASONS = {
   compare: "they use a schema or other code, and have no `version` that would spare each start this check",
   derive: "they are not stored yet, or they or the map have changed",
   stale: "they have changed but their `version` has not, so searches may have missed entries",
-  repack: "it is mostly empty",
 };
 
 export interface Loader {
@@ -60,11 +59,11 @@ export async function startAt(
   const indexes = checkpoint.indexes.filter(({ map }) => map !== staleMap);
   const steps = restart.handleCheckpoint({ ...checkpoint, indexes }, entry);
   const told = new Map<string, Progress>();
-  function tell({ map, type, done }: StartWork): void {
+  function tell({ map, type, done, isShrinking }: IndexWork): void {
     const progress = told.get(`${type} ${map}`) ?? told.get(`stale ${map}`);
     progress?.(done ?? 0);
     if (progress !== undefined) return;
-    const work = { why: REASONS[type], ...(map !== undefined && { map }) };
+    const work = isShrinking ? { why: "it is mostly empty" } : { why: REASONS[type], map };
     told.set(`${type} ${map}`, progressOf(dataDir, work));
     dataDir.observer?.({ type: "rebuilding", ...work, atMs: nowMs() });
   }

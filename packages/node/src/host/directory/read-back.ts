@@ -187,7 +187,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     if (replay.hardState !== decoder.hardState) await dataDir.writeHardState(replay.hardState);
     pages?.removeIfDiscarded();
     // A program that is always killed soon after its start would otherwise never get a checkpoint.
-    const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewTrees === true;
+    const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewIndexes === true;
     if (hasBuilt || checkpoints?.isDue === true) await keeper?.finish();
     const snapshots = await dataDir.openSnapshots();
     if (used !== undefined) snapshots.add(used);
