@@ -76,8 +76,8 @@ export async function publish(): Promise<void> {
 export async function documents(): Promise<ReadonlyMap<string, string>> {
   const read = async <T>(name: string): Promise<T> =>
     JSON.parse(await readFile(new URL(`docs/performance/${name}.json`, ROOT), "utf8")) as T; // written by `writeFigures`
-  const etcd = await Promise.all(["etcd-node20", "etcd-node24"].map(read<TableFigures & Conditions>));
-  const channel = await Promise.all(["channel-node20", "channel-node24"].map(read<Report>));
+  const etcd = await read<TableFigures & Conditions>("etcd");
+  const channel = await read<Report>("channel");
   const audit = await read<Report>("audit");
   const growth = await read<Report>("growth");
   const embedded = await read<Report>("embedded");
@@ -89,8 +89,8 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   const rebuild = await read<Report>("rebuild");
   const million = await read<Life & Conditions>("million");
   const blocks = new Map([
-    ["etcd", [[conditionsOf(etcd), ...laterConditions(etcd)].join(" "), ...comparisonTable(etcd)]],
-    ["channel", [conditionsOf(channel), ...verdictTable(channel.flatMap(ratiosOf))]],
+    ["etcd", [[etcd.conditions, ...laterConditions(etcd)].join(" "), ...comparisonTable(etcd)]],
+    ["channel", [channel.conditions, ...verdictTable(ratiosOf(channel))]],
     ["audit", [audit.conditions, ...verdictTable(verdictsOf(audit))]],
     [
       "growth",
@@ -115,15 +115,8 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
   return texts;
 }
 
-/** Runs on the same day and machine share the beginning of their sentence. */
-function conditionsOf(runs: readonly Conditions[]): string {
-  const text = runs.map(({ conditions }) => conditions).join(" ");
-  return text.replace(/^(Measured on .+? with )(.+\d)\. \1/, "$1$2, and with ");
-}
-
 /** Names the rows that come from another run than the rest of their file. */
-function laterConditions(runs: readonly TableFigures[]): string[] {
-  const rows = runs.flatMap((run) => run.rows);
+function laterConditions({ rows }: TableFigures): string[] {
   return [...new Set(rows.flatMap(({ conditions }) => conditions ?? []))].map((conditions) => {
     const own = rows.filter((row) => row.conditions === conditions);
     // Rows that share the beginning of their names need only that, unless another row has it too.
@@ -137,10 +130,9 @@ function laterConditions(runs: readonly TableFigures[]): string[] {
   });
 }
 
-/** Each run gets a column, which has the name of its Node.js. */
+/** Puts all ratios into one column. */
 function ratiosOf(report: Report): Verdict[] {
-  const [contestant = "sealane"] = /Node\.js \d+/.exec(report.conditions) ?? [];
-  return verdictsOf(report).flatMap((each) => (each.peer === undefined ? [] : { ...each, contestant }));
+  return verdictsOf(report).flatMap((each) => (each.peer === undefined ? [] : { ...each, contestant: "sealane" }));
 }
 
 function verdictsOf({ sections }: Report): Verdict[] {

@@ -60,7 +60,7 @@ bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
     const add = into === undefined ? undefined : await openTable(into).catch(refuse);
     const { figures, peer } = await compare(options);
     await add?.(figures);
-    say([figures.conditions, "", ...comparisonTable([figures], peer)].join("\n"));
+    say([figures.conditions, "", ...comparisonTable(figures, peer)].join("\n"));
     if (options.json !== undefined) await writeFigures(options.json, figures);
   });
 bench("catch-up", "a backup that returns while writes continue; fails if it stays behind or slows them")
@@ -158,7 +158,7 @@ program
   .option("--json", "print the figures as JSON", false)
   .action(async ({ full, json }: { readonly full: boolean; readonly json: boolean }) => {
     const { figures } = await compare({ quick: !full, only: ["write"] });
-    say(json ? JSON.stringify(figures, undefined, 2) : comparisonTable([figures]).join("\n"));
+    say(json ? JSON.stringify(figures, undefined, 2) : comparisonTable(figures).join("\n"));
   });
 program
   .command("docs")

@@ -4,7 +4,7 @@ import { runNode } from "../embedded/run-node.js";
 import { withDirectory } from "../measure/directory.js";
 import { type Section, verdict } from "../measure/report.js";
 import { Rounds } from "../measure/rounds.js";
-import { BUNDLE, REPOSITORY } from "./short-lived.js";
+import { bundleIn, REPOSITORY } from "./short-lived.js";
 
 const EARLIER = "earlier release";
 const NAMES = ["sealane", EARLIER] as const;
@@ -31,7 +31,7 @@ type Times = Readonly<Record<keyof typeof PARTS, number>>;
 export async function benchLoneAppend(isQuick: boolean, release: string): Promise<Section> {
   const rounds = await Rounds.cold(NAMES, isQuick ? 3 : 7, (name) =>
     withDirectory(async (directory): Promise<Times> => {
-      const bundle = join(name === EARLIER ? release : REPOSITORY, BUNDLE);
+      const bundle = bundleIn(name === EARLIER ? release : REPOSITORY);
       return JSON.parse((await runNode(bundle, ["--input-type=module", "-e", PROGRAM, join(directory, "l")])).stdout);
     }),
   );

@@ -1,5 +1,6 @@
 /** A new process that connects, appends once and ends, beside the client of an earlier release. */
 import { createHash, randomBytes, X509Certificate } from "node:crypto";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { apiKey, recordsApp } from "@sealane/node";
@@ -11,10 +12,17 @@ import { Rounds } from "../measure/rounds.js";
 
 export const REPOSITORY = fileURLToPath(new URL("../../..", import.meta.url));
 /** The files that Node.js loads from the package `sealane`. `pnpm build` makes them. */
-export const BUNDLE = "tools/pack/dist/dist/bundle";
+const BUNDLE = "tools/pack/dist/dist/bundle";
 const FILES = { sealane: "./embedded-index.js", "sealane/client": "./client-index.js" };
 const EARLIER = "earlier release";
 const ENTRY_POINTS = ["sealane", "sealane/client"] as const;
+
+/** @throws {Error} if the checkout is not built. */
+export function bundleIn(checkout: string): string {
+  const bundle = join(checkout, BUNDLE);
+  if (!existsSync(bundle)) throw new Error(`${bundle} is missing. Run "pnpm build" in that checkout.`);
+  return bundle;
+}
 
 /** @param release - A built checkout. The node is always that of this release. */
 export async function benchShortLived(isQuick: boolean, release: string): Promise<Section> {
@@ -56,5 +64,5 @@ async function processorMs(checkout: string, entryPoint: keyof typeof FILES, arg
       console.log((user + system) / 1000);
     });
     await connect(${argument}).append({ action: "invoice.approved", total: 900 });`;
-  return Number((await runNode(join(checkout, BUNDLE), ["--input-type=module", "-e", program])).stdout);
+  return Number((await runNode(bundleIn(checkout), ["--input-type=module", "-e", program])).stdout);
 }

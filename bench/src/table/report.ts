@@ -27,14 +27,9 @@ export interface TableFigures {
   readonly rows: readonly Row[];
 }
 
-/** A line for each row, and three columns for each run. */
-export function comparisonTable(runs: readonly TableFigures[], peer = "etcd"): string[] {
-  const head = runs.flatMap(({ node }) => [`Sealane, Node.js ${Number.parseInt(node, 10)}`, peer, "ratio"]);
-  const lines = (runs[0]?.rows ?? []).map(({ name, unit }) => [
-    `${name} (${unit})`,
-    ...runs.flatMap(({ rows }) => cellsOf(rows.find((row) => row.name === name))),
-  ]);
-  return table(["work", ...head], lines);
+export function comparisonTable({ rows }: TableFigures, peer = "etcd"): string[] {
+  const lines = rows.map((row) => [`${row.name} (${row.unit})`, ...cellsOf(row)]);
+  return table(["work", "Sealane", peer, "ratio"], lines);
 }
 
 /** Says the result of a row in one line, with the CPU time that an operation costs. */
@@ -49,6 +44,6 @@ export function progressLine({ name, unit, sealane, etcd }: Row, peer = "etcd"):
   return `${name} (${unit}): ${part("Sealane", sealane)}${etcd === undefined ? "" : `; ${part(peer, etcd)}`}`;
 }
 
-function cellsOf(row: Row | undefined): string[] {
-  return [row?.sealane, row?.etcd, row?.ratio].map((spread) => (spread === undefined ? "–" : formatSpread(spread)));
+function cellsOf(row: Row): string[] {
+  return [row.sealane, row.etcd, row.ratio].map((spread) => (spread === undefined ? "–" : formatSpread(spread)));
 }
