@@ -85,6 +85,7 @@ class World {
           this.files.set(at, concatBytes(this.files.get(at) ?? new Uint8Array(), bytes));
         } else this.files.delete(at);
         expect(this.snapshots.dueMs).toBe(Number.POSITIVE_INFINITY); // one piece at a time
+        expect(this.snapshots.wantsEvidence).toBeUndefined(); // or each turn would write it again
         this.snapshots.handleStored(at, this.diskFailure);
       } else this.outputs.push(output.type === "event" ? { ...output.event, atMs: undefined } : output);
     }

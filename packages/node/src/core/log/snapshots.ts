@@ -115,7 +115,7 @@ export class Snapshots {
 
   /** A complete snapshot whose evidence the primary must write; undefined when there is none. */
   get wantsEvidence(): SnapshotDigest | undefined {
-    return this.#phase.type === "encoded" ? this.#phase : undefined;
+    return this.#phase.type === "encoded" && !this.#isStoring ? this.#phase : undefined;
   }
 
   /** Whether the primary should sign even without new entries. */
