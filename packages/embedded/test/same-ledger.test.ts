@@ -187,6 +187,7 @@ test.skipIf(process.platform === "win32")("a handle continues when its folder is
 test.skipIf(process.platform === "win32")("an old handle leaves the socket of a new ledger alone", async () => {
   const folder = await newFolder();
   const old = await opened(folder);
+  await old.put("a", 1); // The start writes state.json after it has answered, and before this.
   remove(folder);
   await opened(folder);
   await old.close().catch(() => {});

@@ -10,7 +10,7 @@ const TASK_MS_MAX = 300_000;
 const VERSION_MS_MAX = 60_000;
 
 export interface Runtime {
-  /** Such as "Node.js 24". */
+  /** Such as "Node.js 26". */
   readonly name: string;
   readonly program: string;
   /** Come before the name of the file. */
