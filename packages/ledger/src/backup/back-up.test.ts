@@ -206,3 +206,29 @@ test("a node that has just begun from a snapshot gives no backup that cannot be 
   expect(await run(after)).toMatchObject({ startsAt: at + 1 });
   expect(await planRestore(place)).toMatchObject({ startsAt: at + 1 });
 });
+
+test("a place that has only its tail left gets nothing from a lagging node, and all from a current one", async () => {
+  const source = await startNode();
+  await source.write(30);
+  const at = source.log.lastSeqno;
+  const snapshot = takeSnapshot(source.log);
+  await source.write(1);
+  const { evidence, signature, file } = proveSnapshot(source.log, snapshot);
+  source.append(evidence, signature);
+  await source.write(1);
+  for (let chunks = 0; chunks < 3; chunks++) await source.write(30);
+  await source.write(1);
+  const place = backupDirectory("place", new MemoryDisk());
+  await backUp(source, place, options);
+  const names = async () => (await place.files()).map(({ name }) => name);
+  for (const name of await names()) if (!/tail_|checkpoint_0\./.test(name)) await place.remove(name);
+  source.disk.put(`snapshots/snapshot_${at}_${evidence.seqno}.committed`, file);
+
+  const lagging = { ...source, ledger: { files: async () => (await source.ledger.files()).filter(isEarly) } };
+  const isEarly = ({ name }) => Number(/\d+/.exec(name)[0]) <= signature.seqno;
+  const before = await names();
+  await expect(backUp(lagging, place, options)).rejects.toThrow("the backup lacks entries. Back up a node that has");
+  expect(await names()).toEqual(before);
+  await backUp(source, place, options);
+  expect(await check(place)).toBe(await source.committedSeqno());
+});

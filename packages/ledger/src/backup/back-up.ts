@@ -263,7 +263,7 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
   // The checkpoint says nothing about a file that the place had lost, and has now got again.
   const after = (run.after?.seqno ?? 0) <= (names.chunks.at(-1)?.last ?? 0) ? run.after : undefined;
   // The beginning may be long, so it comes last, unless the check needs it.
-  const needed = after === run.after ? earlier.length - 1 : earlier.length;
+  const needed = after === undefined ? earlier.length : earlier.length - 1;
   for (const chunks of earlier.slice(0, needed)) await copyEarlier(chunks);
 
   const contents = backupContents(place);
@@ -306,6 +306,8 @@ async function checkPlace(
   const result = await verify(backupContents(place).ledger, snapshots, after, options);
   // Advice to remove files would destroy the only backup of the other ledger.
   if (!result.ok && result.code === "other-service") throw new LedgerError(result.code, TAKEN);
+  if (!result.ok && result.code === "gap" && !result.at.file)
+    return accepted(result, "the backup lacks entries. Back up a node that has them, or choose a new place");
   // The verifier knows a tail by the name of an open chunk.
   const tail = result.ok ? undefined : currentTail(readNames((await place.files()).map(({ name }) => name)));
   if (result.ok || tail === undefined || result.at.file !== openChunkName(tail.first))
