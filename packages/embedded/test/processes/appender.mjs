@@ -8,10 +8,10 @@ const observer = ({ type }) => type === "role" && say({ holds: true });
 const ledger = await open(folder, { as: name, observer, timeoutMs: 120_000, gather: name.slice(1) % 2 === 0 });
 let next = 0;
 await Promise.all(
-  ["", "", "acme/"].map(async (prefix) => {
+  [{}, {}, { prefix: "acme/" }].map(async (options) => {
     for (;;) {
       const count = next++;
-      say({ ...(await ledger.append(count, { prefix })), caller: name, count });
+      say({ ...(await ledger.append(count, options)), caller: name, count });
     }
   }),
 );
