@@ -172,7 +172,10 @@ export async function killAtRandom(seed: number, rounds: number, place?: string,
     // A program that closes would make up for a status that has promised too much.
     const ends = round % 3 === 0 ? ["kill"] : ["kill", "close", "both"];
     await Promise.all(Array.from({ length: 1 + random.below(3) }, () => live(ends)));
-    expect(await restore("restored"), `round ${round}`).toMatchObject({ code: 0, stderr: "" });
+    const { code, stderr } = await restore("restored");
+    // A restore that takes seconds tells its progress.
+    const problems = stderr.split("\n").filter((line) => !/^$| \d+ % of its |^\(Use `node --trace/.test(line));
+    expect({ code, problems }, `round ${round}`).toEqual({ code: 0, problems: [] });
     const restored = await open(at("restored"));
     const has = new Set<string>();
     for await (const { key, txId } of restored.events({ onRestore() {} })) has.add(`${key} ${txId}`);
