@@ -174,8 +174,9 @@ export async function killAtRandom(seed: number, rounds: number, place?: string,
     await Promise.all(Array.from({ length: 1 + random.below(3) }, () => live(ends)));
     const { code, stderr } = await restore("restored");
     // A restore that takes seconds tells its progress.
-    const problems = stderr.split("\n").filter((line) => !/^$| \d+ % of its |^\(Use `node --trace/.test(line));
-    expect({ code, problems }, `round ${round}`).toEqual({ code: 0, problems: [] });
+    const progress =
+      /^\(node:\d+\) Sealane: The ledger in restored has (done \d+ % of its replay for pages\.cache|loaded \d+ % of its snapshot\. It will then replay the later entries)\n(\(Use `node --trace-warnings .*\n)?/gm;
+    expect({ code, stderr: stderr.replace(progress, "") }, `round ${round}`).toEqual({ code: 0, stderr: "" });
     const restored = await open(at("restored"));
     const has = new Set<string>();
     for await (const { key, txId } of restored.events({ onRestore() {} })) has.add(`${key} ${txId}`);

@@ -51,9 +51,9 @@ export function planBackup<Chunk extends Stretch, Snapshot extends SnapshotName>
   }
   const last = Math.max(tail?.last ?? 0, (next ?? 1) - 1, there?.last ?? 0);
   const newest = place.snapshots.at(-1)?.seqno ?? 0;
-  const endsBefore = ((node.tail ?? node.chunks.at(-1))?.last ?? 0) + 1 < start;
-  // Then no entries lead from its snapshots to those of the place.
-  if (endsBefore) return { chunks, tail, snapshots: [] };
+  const ownLast = (node.tail ?? node.chunks.at(-1))?.last ?? 0;
+  // If the node ends before the place begins, no entries connect its snapshots with the place.
+  if (ownLast + 1 < start) return { chunks, tail, snapshots: [] };
   return {
     chunks,
     tail,
