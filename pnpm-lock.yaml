@@ -377,9 +377,9 @@ importers:
       '@sealane/kv':
         specifier: workspace:*
         version: link:../../packages/kv
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/cli-progress':
         specifier: 'catalog:'
         version: 3.11.6
@@ -441,9 +441,9 @@ importers:
         specifier: 'catalog:'
         version: 11.3.0
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -468,9 +468,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -538,9 +538,9 @@ importers:
       '@sealane/cli':
         specifier: workspace:*
         version: link:../cli
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -562,9 +562,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -632,9 +632,9 @@ importers:
 
   deploy:
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tools/tidy
+        version: link:../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -679,9 +679,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -710,9 +710,9 @@ importers:
         specifier: 'catalog:'
         version: 8.23.4
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -750,9 +750,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -781,9 +781,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -803,9 +803,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -834,9 +834,9 @@ importers:
         specifier: workspace:*
         version: link:../../packages/wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -868,9 +868,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -899,9 +899,9 @@ importers:
         specifier: 'catalog:'
         version: 4.7.3
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -942,9 +942,9 @@ importers:
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../ledger
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -967,9 +967,9 @@ importers:
         specifier: workspace:*
         version: link:../wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@sealane/transport':
         specifier: workspace:*
         version: link:../transport
@@ -1010,9 +1010,9 @@ importers:
       '@sealane/attestation':
         specifier: workspace:*
         version: link:../attestation
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1035,9 +1035,9 @@ importers:
         specifier: workspace:*
         version: link:../wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1072,9 +1072,9 @@ importers:
       '@peculiar/asn1-x509':
         specifier: 'catalog:'
         version: 3.3.1(@peculiar/asn1-schema@3.3.1(asn1js@4.1.0))(asn1js@4.1.0)
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1109,9 +1109,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1131,9 +1131,9 @@ importers:
         specifier: workspace:*
         version: link:../wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1159,9 +1159,9 @@ importers:
         specifier: 'catalog:'
         version: 7.0.1
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1193,9 +1193,9 @@ importers:
       '@opentelemetry/sdk-trace':
         specifier: 'catalog:'
         version: 3.2.0(@opentelemetry/api@1.10.0)
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1248,9 +1248,9 @@ importers:
       '@sealane/client':
         specifier: workspace:*
         version: link:../client
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1327,9 +1327,9 @@ importers:
       '@aws-sdk/lib-storage':
         specifier: 'catalog:'
         version: 3.1203.0
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1358,9 +1358,9 @@ importers:
       '@sealane/ledger':
         specifier: workspace:*
         version: link:../ledger
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1422,9 +1422,9 @@ importers:
       '@sealane/client':
         specifier: workspace:*
         version: link:../client
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1450,9 +1450,9 @@ importers:
         specifier: workspace:*
         version: link:../wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1481,9 +1481,9 @@ importers:
         specifier: 'catalog:'
         version: 4.1.0
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1500,9 +1500,9 @@ importers:
         specifier: 'catalog:'
         version: 4.7.3
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../../tools/tidy
+        version: link:../../tools/test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1525,9 +1525,9 @@ importers:
         specifier: workspace:*
         version: link:../../packages/wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1559,9 +1559,9 @@ importers:
         specifier: workspace:*
         version: link:../../packages/wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1584,9 +1584,9 @@ importers:
         specifier: workspace:*
         version: link:../../packages/wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1636,9 +1636,9 @@ importers:
         specifier: workspace:*
         version: link:../../packages/wire
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1648,9 +1648,9 @@ importers:
 
   tools/pack:
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1696,9 +1696,9 @@ importers:
       '@sealane/node':
         specifier: workspace:*
         version: link:../../packages/node
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../test-support
       '@sealane/transport':
         specifier: workspace:*
         version: link:../../packages/transport
@@ -1790,9 +1790,9 @@ importers:
       '@sealane/sim':
         specifier: workspace:*
         version: link:../../packages/sim
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../test-support
       '@sealane/transport':
         specifier: workspace:*
         version: link:../../packages/transport
@@ -1851,9 +1851,9 @@ importers:
         specifier: workspace:*
         version: link:../../packages/sim
     devDependencies:
-      '@sealane/tidy':
+      '@sealane/test-support':
         specifier: workspace:*
-        version: link:../tidy
+        version: link:../test-support
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1861,7 +1861,7 @@ importers:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(vite@8.4.6(@types/node@26.6.13)(yaml@2.9.1))
 
-  tools/tidy:
+  tools/test-support:
     dependencies:
       vite:
         specifier: 'catalog:'
@@ -1876,6 +1876,21 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 5.0.1
+      typescript:
+        specifier: 'catalog:'
+        version: 7.1.2
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(vite@8.4.6(@types/node@26.6.13)(yaml@2.9.1))
+
+  tools/tidy:
+    devDependencies:
+      '@sealane/test-support':
+        specifier: workspace:*
+        version: link:../test-support
+      '@types/node':
+        specifier: 'catalog:'
+        version: 26.6.13
       typescript:
         specifier: 'catalog:'
         version: 7.1.2

@@ -5,7 +5,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { findProgram, missing, PREFIXES, PROGRAMS } from "../tools/tidy/src/support/programs.js";
+import { findProgram, missing, PREFIXES, PROGRAMS } from "../tools/test-support/src/programs.js";
 
 const needed = Object.keys(PROGRAMS).filter((name) => process.argv.includes("--deep") || !PROGRAMS[name]?.isDeep);
 const absent = () => needed.filter((name) => findProgram(name) === undefined);

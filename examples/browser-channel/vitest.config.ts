@@ -1,1 +1,1 @@
-export { default } from "@sealane/tidy/vitest";
+export { default } from "@sealane/test-support/vitest";

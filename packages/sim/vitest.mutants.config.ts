@@ -1,6 +1,6 @@
 /** Runs the same tests once for each planted fault, and once without a fault. */
 import { availableParallelism } from "node:os";
-import { tierConfig } from "@sealane/tidy/vitest";
+import { tierConfig } from "@sealane/test-support/vitest";
 import { defineConfig } from "vitest/config";
 import { CLIENT_FAULTS } from "./test/mutants/client-faults.js";
 import { CRASH_FAULTS } from "./test/mutants/crash-faults.js";

@@ -1,7 +1,7 @@
 /** `sealane append` reads what Python's csv module writes. */
 
 import { execFileSync } from "node:child_process";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 import { expect, test } from "vitest";
 import { command } from "./fake-io.js";
 

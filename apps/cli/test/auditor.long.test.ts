@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { delimiter } from "node:path";
 import { connect } from "@sealane/client";
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { expect, test } from "vitest";
 import { finished, MAIN } from "./command.js";
 import { command } from "./fake-io.js";

@@ -8,8 +8,16 @@ import { CreateBucketCommand, GetObjectRetentionCommand, PutObjectLockConfigurat
 import { startNode } from "@sealane/node";
 import { freePorts } from "@sealane/node/testing";
 import { openStore } from "@sealane/operate/store";
-import { need } from "@sealane/tidy/programs";
-import { breakDownloads, forward, makeCertificate, serve, startProxy, startWeed, type Weed } from "@sealane/tidy/s3";
+import { need } from "@sealane/test-support/programs";
+import {
+  breakDownloads,
+  forward,
+  makeCertificate,
+  serve,
+  startProxy,
+  startWeed,
+  type Weed,
+} from "@sealane/test-support/s3";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { run } from "../src/cli.js";
 import { sealane } from "./command.js";

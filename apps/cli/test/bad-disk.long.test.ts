@@ -1,7 +1,7 @@
 /** Three real processes, of which one has a bad disk. */
 import { cp, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { damageEntry } from "@sealane/tidy/damage";
+import { damageEntry } from "@sealane/test-support/damage";
 import { expect, test } from "vitest";
 import { sealane } from "./command.js";
 import { HOST, STEADY } from "./listen.js";

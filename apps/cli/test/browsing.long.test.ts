@@ -10,7 +10,7 @@ import { openTemporary } from "@sealane/embedded";
 import { json, map, utf8Text } from "@sealane/kv";
 import { apiKey, defineApp, role, write } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import { parse } from "csv-parse/sync";
 import { chromium } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";

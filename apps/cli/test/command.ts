@@ -2,7 +2,7 @@
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { SEALANE } from "@sealane/tidy/programs";
+import { SEALANE } from "@sealane/test-support/programs";
 
 export const MAIN = SEALANE;
 

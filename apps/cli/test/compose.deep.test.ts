@@ -6,7 +6,7 @@ import { execFile, spawn } from "node:child_process";
 import { cp, mkdir, readFile, rm } from "node:fs/promises";
 import { isDeepStrictEqual, promisify } from "node:util";
 import { connect } from "@sealane/embedded";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 import { verify } from "@sealane/verify";
 import { timestampAuthority } from "@sealane/verify/timestamps";
 import { expect, onTestFinished, test } from "vitest";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { Decimal } from "@sealane/client";
 import { open } from "@sealane/embedded";
 import { defineApp, everyone, read } from "@sealane/node";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import { chromium } from "playwright-core";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { finished, launch } from "./command.js";

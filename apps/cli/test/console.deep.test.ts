@@ -13,7 +13,7 @@ import { connect } from "@sealane/client";
 import { createServiceIdentity, pemEncode } from "@sealane/crypto";
 import { nativeSuite } from "@sealane/crypto/native";
 import { open } from "@sealane/embedded";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import type { AxeResults } from "axe-core";
 import { chromium, type Locator, type Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";

@@ -3,8 +3,8 @@
 import { open } from "@sealane/embedded";
 import { freePorts } from "@sealane/node/testing";
 import { openStore } from "@sealane/operate/store";
-import { need } from "@sealane/tidy/programs";
-import { forward, serve, startWeed, type Weed } from "@sealane/tidy/s3";
+import { need } from "@sealane/test-support/programs";
+import { forward, serve, startWeed, type Weed } from "@sealane/test-support/s3";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { seeds, warnings } from "../../../packages/embedded/test/support.js";
 import { killAtRandom, loseTheDiskTwice } from "./folder-backup.js";

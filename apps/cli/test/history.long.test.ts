@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { connect } from "@sealane/client";
 import { startNode } from "@sealane/node";
-import { damageEntry } from "@sealane/tidy/damage";
+import { damageEntry } from "@sealane/test-support/damage";
 import { beforeAll, expect, test, vi } from "vitest";
 import { command } from "./fake-io.js";
 import { HOST } from "./listen.js";

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { startCluster } from "@sealane/node/testing";
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { expect, onTestFinished, test } from "vitest";
 import { askLateness } from "../src/late-nodes.js";
 import { command, ONE_LINE } from "./fake-io.js";

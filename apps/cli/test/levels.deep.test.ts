@@ -5,7 +5,7 @@ import { lstatSync } from "node:fs";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { run as runCommand } from "../src/cli.js";
 import { finished, launch } from "./command.js";

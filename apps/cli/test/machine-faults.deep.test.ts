@@ -10,7 +10,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createSelfSigned, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { afterAll, beforeAll, expect, onTestFailed, test, vi } from "vitest";
 import { launch, type StartedNode, started } from "./command.js";
 import { command } from "./fake-io.js";

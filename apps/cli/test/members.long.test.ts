@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pemEncode } from "@sealane/crypto";
 import { nativeKeyWrapping, nativeSuite as suite } from "@sealane/crypto/native";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { fromHex } from "@sealane/wire";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { run } from "../src/cli.js";

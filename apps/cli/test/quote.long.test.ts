@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { virtualQuote } from "@sealane/attestation";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { afterAll, describe, expect, test } from "vitest";
 import { command, ONE_LINE } from "./fake-io.js";
 import { amd, commandOnMadeUpAmd } from "./made-up-amd.js";

@@ -5,7 +5,7 @@ import { readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
 import { Proofs } from "@sealane/client/proofs";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { fieldsOf } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { signedByStranger } from "../../../packages/ledger/test/stamped.js";

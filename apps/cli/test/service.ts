@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
 import { Auditor } from "@sealane/client/auditor";
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { expect, onTestFinished } from "vitest";
 import { launch, started } from "./command.js";
 import { command } from "./fake-io.js";

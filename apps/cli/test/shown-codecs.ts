@@ -10,7 +10,7 @@ import { connect } from "@sealane/client";
 import { integer, json, map, rawBytes, tuple, u64, utf8Text } from "@sealane/kv";
 import { defineApp, everyone, write } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 import { verify } from "@sealane/verify";
 import { cellText, contentOf } from "@sealane/verify/parts";
 import * as fc from "fast-check";

@@ -3,7 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, launch, sealane } from "./command.js";
 import { command, moduleDirectory } from "./fake-io.js";

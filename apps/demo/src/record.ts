@@ -11,7 +11,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs, promisify } from "node:util";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import { chromium, type Page } from "playwright-core";
 import { Cluster } from "./cluster/cluster.js";
 import { Wiretap } from "./cluster/wiretap.js";

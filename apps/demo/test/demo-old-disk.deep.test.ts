@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect } from "@sealane/client";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { until } from "../src/cluster/until.js";
 import type { AttackView, ClusterView } from "../src/server/feed.js";

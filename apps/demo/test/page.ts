@@ -1,7 +1,7 @@
 /** The page in a real browser, with real nodes. All buttons are pressed with the keyboard. */
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import type { AxeResults } from "axe-core";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished } from "vitest";

@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import { chromium, type FrameLocator } from "playwright-core";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 

@@ -1,6 +1,6 @@
 import type { App } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
-import { runWithService } from "@sealane/tidy/readme";
+import { runWithService } from "@sealane/test-support/readme";
 
 const guide = new URL("../../../docs/applications.md", import.meta.url);
 runWithService(guide, new URL("..", import.meta.url), async (load) => {

@@ -8,7 +8,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { open } from "@sealane/embedded";
 import { SeededRandom } from "@sealane/sim";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { POSTGRES, startPostgres } from "../../../packages/audit/test/processes.js";
 

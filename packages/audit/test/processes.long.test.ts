@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { SEALANE } from "@sealane/tidy/programs";
+import { SEALANE } from "@sealane/test-support/programs";
 import { fieldsOf } from "@sealane/wire";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { chownSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 
 /** The folder with the programs of PostgreSQL. */
 export const POSTGRES = dirname(program("postgres"));

@@ -1,3 +1,3 @@
-import { runReadme } from "@sealane/tidy/readme";
+import { runReadme } from "@sealane/test-support/readme";
 
 runReadme(new URL("../README.md", import.meta.url));

@@ -1,7 +1,7 @@
 /** The client in a real browser, which has only `WebSocket` and `fetch`. */
 import { fileURLToPath } from "node:url";
-import { bundleForWeb } from "@sealane/tidy/bundle";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { bundleForWeb } from "@sealane/test-support/bundle";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import { SESSION_PATH } from "@sealane/wire/session";
 import { chromium } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";

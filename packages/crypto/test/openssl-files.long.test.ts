@@ -4,7 +4,7 @@ import { execSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { beforeAll, describe, expect, test } from "vitest";
 import { readEncryptionKey, readMemberKey, readPrivateKey, readTlsIdentity } from "../src/files.js";
 import { pemEncode } from "../src/index.js";

@@ -7,7 +7,7 @@ import { execFile, execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import {
   CertificateError,

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { Proofs } from "@sealane/client/proofs";
 import { localLog } from "@sealane/operate/in-folder/internal";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { verify } from "@sealane/verify";
 import { addWitnesses, readNote, timestampsFor } from "@sealane/verify/parts";
 import { timestampAuthority } from "@sealane/verify/timestamps";

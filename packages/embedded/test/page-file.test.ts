@@ -16,7 +16,7 @@ import {
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { startEmbeddedNode } from "@sealane/node/embedded";
-import { damageEntry } from "@sealane/tidy/damage";
+import { damageEntry } from "@sealane/test-support/damage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { naming } from "../../node/src/app/naming.js";
 import { open } from "../src/index.js";

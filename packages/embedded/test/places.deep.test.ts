@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { expect, test } from "vitest";
 import { expectCopyIsApart, expectNobodyTakesOver, expectTakeOverBesideBusyGuest } from "./processes/holding.js";
 import { actorOn, LINUX, limited, openedOn } from "./processes/system.js";

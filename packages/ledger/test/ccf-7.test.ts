@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { type CoseSign1, decodeCoseSign1, suiteCrypto, verifyReceipt } from "@sealane/verify/parts";
 import { concatBytes } from "@sealane/wire";
 import { describe, expect, test } from "vitest";

@@ -5,7 +5,7 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { fromHex, seqno } from "@sealane/wire";
 import { LedgerSecrets } from "../src/entry/ledger-secrets.js";
 

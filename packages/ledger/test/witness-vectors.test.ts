@@ -1,7 +1,7 @@
 /** Published vectors, and what a witness of another project has answered. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import {
   formatKey,
   isConsistent,

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { startNode } from "@sealane/node";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { startMonitor } from "../src/index.js";
 

@@ -1,6 +1,6 @@
 /** A node checks the entries and chunks that another node asks for. */
 import { basename, join } from "node:path";
-import { damageEntry } from "@sealane/tidy/damage";
+import { damageEntry } from "@sealane/test-support/damage";
 import { expect, test } from "vitest";
 import { holdingOf, OPTIONS, until, withPast } from "./past-world.js";
 import { call, joined, keyPairOf, selfSigned } from "./support.js";

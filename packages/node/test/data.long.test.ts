@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { connect, Decimal } from "@sealane/client";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { expect, it, onTestFinished } from "vitest";
 import { cast, pair, sharedByTests } from "./support.js";
 

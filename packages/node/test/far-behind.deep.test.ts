@@ -1,7 +1,7 @@
 /** A node that is far behind: it gets each entry once, or takes a snapshot and keeps its chunks. */
 import { cp, readdir, readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { expect, it } from "vitest";
 import { archive, chunksIn, expectProven, grow, holdingOf, OPTIONS, until, withPast, write } from "./past-world.js";
 import { copyOf, found, get, joined, joining, put, resume, resumeAll, verifyDirectory } from "./support.js";

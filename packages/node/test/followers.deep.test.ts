@@ -7,7 +7,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type Client, connect } from "@sealane/client";
 import { type Database, followToWebhook } from "@sealane/client/follow";
-import { program as pathOf } from "@sealane/tidy/programs";
+import { program as pathOf } from "@sealane/test-support/programs";
 import pg from "pg";
 import { expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../src/testing.js";

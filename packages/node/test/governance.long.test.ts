@@ -6,7 +6,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerSecrets, verifyLedger } from "@sealane/ledger";
 import { ledgerDirectory } from "@sealane/ledger/files";
 import { suiteCrypto, verifyReceipt } from "@sealane/ledger/receipt";
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { describe, expect, it } from "vitest";
 import { recoverFrom } from "./recover-secrets.js";
 import {

@@ -1,5 +1,5 @@
 /** A node that joins from a snapshot. `joining.deep.test.ts` has more. */
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { expect, it } from "vitest";
 import { recordsApp } from "../src/index.js";
 import { call, found, get, joined, put, verifyDirectory } from "./support.js";

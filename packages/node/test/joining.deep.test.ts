@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pemDecode, pemEncode } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { archiveBelow } from "@sealane/ledger/files";
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { base64, formatAddress } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import { DataDir } from "../src/host/directory/data-dir.js";

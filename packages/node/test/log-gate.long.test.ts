@@ -5,7 +5,7 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 import { utf8 } from "@sealane/wire";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { logApp } from "../src/app/log/log-app.js";

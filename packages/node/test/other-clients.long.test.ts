@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { map, utf8Text } from "@sealane/kv";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 import { apiKey, authenticated, defineApp, detailed, read, write } from "../src/index.js";

@@ -3,7 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { map, Store, utf8Text } from "@sealane/kv";
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { soundnessOf } from "@sealane/wire/internal";
 import { expect, onTestFinished, test } from "vitest";
 import { isSurelyDefault, ownerOf } from "../src/app/ownership.js";

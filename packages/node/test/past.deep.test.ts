@@ -5,7 +5,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { verifyLedger } from "@sealane/ledger";
 import { backUp, backupContents } from "@sealane/ledger/backup";
 import { backupDirectory } from "@sealane/ledger/files";
-import { damageEntry } from "@sealane/tidy/damage";
+import { damageEntry } from "@sealane/test-support/damage";
 import { describe, expect, it } from "vitest";
 import { backupSource, recordsApp } from "../src/index.js";
 import {

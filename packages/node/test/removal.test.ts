@@ -1,5 +1,5 @@
 /** Removing nodes. `governance.long.test.ts` has more. */
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { expect, it } from "vitest";
 import { startNode } from "../src/index.js";
 import { call, found, joinAs, joined, joinPending, keyPairOf, refused, remove, resume, trust } from "./support.js";

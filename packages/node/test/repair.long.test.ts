@@ -6,7 +6,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { decodeEntry, entriesFrom, LedgerSecrets } from "@sealane/ledger";
 import { encodeEntry } from "@sealane/ledger/append";
 import { ledgerDirectory, nodeDisk } from "@sealane/ledger/files";
-import { damageEntry } from "@sealane/tidy/damage";
+import { damageEntry } from "@sealane/test-support/damage";
 import { utf8 } from "@sealane/wire";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { PastClient } from "../src/host/past/past-client.js";

@@ -1,5 +1,5 @@
 import { nativeSuite as suite } from "@sealane/crypto/native";
-import { settled } from "@sealane/tidy/settled";
+import { settled } from "@sealane/test-support/settled";
 import { base64 } from "@sealane/wire";
 import { describe, expect, it } from "vitest";
 import {

@@ -5,7 +5,7 @@ import { createServer } from "node:https";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { makeCertificate, serve, startProxy } from "@sealane/tidy/s3";
+import { makeCertificate, serve, startProxy } from "@sealane/test-support/s3";
 import { afterAll, expect, test } from "vitest";
 
 const run = promisify(execFile);

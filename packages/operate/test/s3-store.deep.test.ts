@@ -1,7 +1,7 @@
 /** A bucket on a real S3 server. The tests need `weed`, the program of SeaweedFS. */
 import { HeadObjectCommand } from "@aws-sdk/client-s3";
 import { freePorts } from "@sealane/node/testing";
-import { breakDownloads, startWeed, type Weed } from "@sealane/tidy/s3";
+import { breakDownloads, startWeed, type Weed } from "@sealane/test-support/s3";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { logPlace } from "../src/store/log-place.js";
 import { s3Store } from "../src/store/s3-store.js";

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { serve } from "@sealane/tidy/s3";
+import { serve } from "@sealane/test-support/s3";
 import { describe, expect, test } from "vitest";
 import { openStore } from "../src/store.js";
 import { testStore } from "./store-suite.js";

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { createSigner, signCheckpoint, TileReader } from "@sealane/ledger/witness";
-import { serve } from "@sealane/tidy/s3";
+import { serve } from "@sealane/test-support/s3";
 import { expect, onTestFinished, test } from "vitest";
 import { askWitness } from "../src/publisher/ask-witness.js";
 import { witnessServer } from "../src/witness/witness-server.js";

@@ -1,7 +1,7 @@
 /** What the element says about true and false receipts. */
 
 import { existsSync, readFileSync } from "node:fs";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { fromBase64, seqno, utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { CoseOnlyLedger } from "../../ledger/test/cose-only.js";

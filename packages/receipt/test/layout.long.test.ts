@@ -1,7 +1,7 @@
 /** The report of a realistic log on a phone, on a laptop and on paper. Poppler reads the PDF. */
 import { execFileSync } from "node:child_process";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
-import { need } from "@sealane/tidy/programs";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
+import { need } from "@sealane/test-support/programs";
 import { PROGRAM_SUFFIX } from "@sealane/wire";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import { utf8 } from "@sealane/wire";
 import { type Browser, chromium, type Page } from "playwright-core";
 import decodeCode from "qr/decode.js";

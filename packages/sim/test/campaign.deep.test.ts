@@ -1,4 +1,4 @@
-import { expectToPass } from "@sealane/tidy/pass";
+import { expectToPass } from "@sealane/test-support/pass";
 import { test } from "vitest";
 
 test("the service survives a campaign of 300 seeds", () =>

@@ -1,7 +1,7 @@
 /** Each commit gets seeds of its own, so the simulator keeps trying new runs. */
 import { execFileSync } from "node:child_process";
-import { expectToPass } from "@sealane/tidy/pass";
-import { program } from "@sealane/tidy/programs";
+import { expectToPass } from "@sealane/test-support/pass";
+import { program } from "@sealane/test-support/programs";
 import { test } from "vitest";
 
 const git = (...args) => execFileSync(program("git"), ["-c", "safe.directory=*", ...args], { encoding: "utf8" });

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { map, type Reader, u64, utf8Text } from "@sealane/kv";
 import { defineApp, everyone, write } from "@sealane/node/core";
-import { chromiumLaunch } from "@sealane/tidy/chromium";
+import { chromiumLaunch } from "@sealane/test-support/chromium";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { findFailure } from "../src/index.js";

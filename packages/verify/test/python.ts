@@ -4,7 +4,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 
 export const SCRIPT = fileURLToPath(new URL("../verify.py", import.meta.url));
 

@@ -6,7 +6,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { conformLedger, type ExpectedLedger } from "./conform-ledger.js";
 import { head, line, type Row } from "./report.js";
 

@@ -85,7 +85,9 @@ test("imports of other packages become relative, and other mentions do not", () 
     'const b = await import("../../client/dist/index.js"), name = "@sealane/node";',
     ' * import { map } from "sealane/kv";',
   ]);
-  expect(() => withRelativeImports('import "@sealane/tidy/readme";', "dist/a.js", parts)).toThrow("is not public");
+  expect(() => withRelativeImports('import "@sealane/test-support/readme";', "dist/a.js", parts)).toThrow(
+    "is not public",
+  );
 });
 
 test("the README's two commands and the installation from git use no syntax that cmd lacks", () => {

@@ -2,7 +2,7 @@
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { startWeed } from "@sealane/tidy/s3";
+import { startWeed } from "@sealane/test-support/s3";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 // With this package among its dependencies, the bundled command would take it for its own copy.
 import { freePorts } from "../../../packages/node/src/testing.js";

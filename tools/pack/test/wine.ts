@@ -1,7 +1,7 @@
 /** Windows' own Node.js and cmd, under Wine, with the installed package. */
 import { cp, mkdir, readFile, realpath, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 import type { System } from "../../../packages/embedded/test/processes/system.js";
 import { launch } from "../../../packages/embedded/test/processes/system.js";
 import { packBuilt } from "./built-package.js";

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import type { ProvingClient } from "@sealane/client";
 import { type Embedded, type OpenOptions, open } from "@sealane/embedded";
 import { migration, recordsApp } from "@sealane/node";
-import { need } from "@sealane/tidy/programs";
+import { need } from "@sealane/test-support/programs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { expectReleasesApart } from "../../../packages/embedded/test/processes/holding.js";
 import { LINUX, openedOn } from "../../../packages/embedded/test/processes/system.js";

@@ -10,7 +10,7 @@ import { Auditor } from "@sealane/client/auditor";
 import { verifyReceipt, webCrypto } from "@sealane/ledger/receipt";
 import type { ListenOptions } from "@sealane/node";
 import { freePorts } from "@sealane/node/testing";
-import { SEALANE } from "@sealane/tidy/programs";
+import { SEALANE } from "@sealane/test-support/programs";
 import { expect, onTestFinished } from "vitest";
 import { unpack } from "../src/archive.js";
 import { contentAt, type Server } from "../src/ask.js";

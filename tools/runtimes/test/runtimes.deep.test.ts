@@ -4,7 +4,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startCluster } from "@sealane/node/testing";
-import { program } from "@sealane/tidy/programs";
+import { program } from "@sealane/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { findRuntimes, TASKS, tryTasks } from "../src/runtimes.js";
 

@@ -5,8 +5,8 @@
  */
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
+import { bundlePage } from "@sealane/test-support/bundle";
 import { expect, test } from "vitest";
-import { bundlePage } from "../src/support/bundle.js";
 
 const CONNECT = `const client = connect({ urls: [location.origin], serviceCertificate: document.title });`;
 

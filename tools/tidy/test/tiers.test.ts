@@ -1,10 +1,10 @@
 /** Every test runs, in the tier that its file's name says. */
 import { fileURLToPath } from "node:url";
+import { pathOf, SLOW_FILES } from "@sealane/test-support/times";
 import { expect, onTestFinished, test } from "vitest";
 import { createVitest } from "vitest/node";
 import { checkTestSettings, checkTiers } from "../src/checks/check-tests.js";
 import { readRepository } from "../src/checks/repository.js";
-import { pathOf, SLOW_FILES } from "../src/run/times.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const repository = readRepository(root, /\.([cm]?[jt]sx?|json)$/);

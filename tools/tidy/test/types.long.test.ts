@@ -2,11 +2,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { typeErrors, writeExamples } from "@sealane/test-support/examples";
+import { folderFor } from "@sealane/test-support/readme";
+import { tsBlocks } from "@sealane/test-support/ts-blocks";
 import { expect, test } from "vitest";
 import { readRepository } from "../src/checks/repository.js";
-import { typeErrors, writeExamples } from "../src/support/examples.js";
-import { folderFor } from "../src/support/readme.js";
-import { tsBlocks } from "../src/support/ts-blocks.js";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 const repository = readRepository(root);

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { readCertificates } from "@sealane/crypto/input";
 import { readIssued } from "@sealane/crypto/internal";
-import { need, program } from "@sealane/tidy/programs";
+import { need, program } from "@sealane/test-support/programs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { checkPeer } from "../../src/tcp/peer.js";
 import { dial, errorOf, PEMS, startListener } from "./pair.js";

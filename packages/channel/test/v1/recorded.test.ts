@@ -5,7 +5,7 @@
 
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { fromHex, hex, WireError } from "@sealane/wire";
 import { decodeHandshakeV1, encodeHandshakeV1 } from "@sealane/wire/channel";
 import {

@@ -1,4 +1,4 @@
-import { fakeNodeTimers } from "@sealane/tidy/fake-timers";
+import { fakeNodeTimers } from "@sealane/test-support/fake-timers";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SilenceWatch, TICK_MS } from "./silence-watch.js";
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { hex } from "@sealane/wire";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

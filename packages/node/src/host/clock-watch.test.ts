@@ -1,4 +1,4 @@
-import { fakeNodeTimers } from "@sealane/tidy/fake-timers";
+import { fakeNodeTimers } from "@sealane/test-support/fake-timers";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { clockWatch } from "./clock-watch.js";
 

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../src/scenario/parse.js";
 import { runScenario } from "../../src/scenario/run.js";

@@ -1,7 +1,7 @@
 /** Runs the 28 scenarios that CCF has published besides its 36 of November 2025. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { describe, expect, test } from "vitest";
 import { runScenario, type ScenarioOptions } from "../../src/scenario/run.js";
 

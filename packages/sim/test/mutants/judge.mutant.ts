@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { SHARED } from "@sealane/tidy/shared";
+import { SHARED } from "@sealane/test-support/shared";
 import { expect, test } from "vitest";
 import { InvariantError } from "../../src/invariants/observed.js";
 import { runScenario } from "../../src/scenario/run.js";

@@ -1,4 +1,4 @@
-import { expectToPass } from "@sealane/tidy/pass";
+import { expectToPass } from "@sealane/test-support/pass";
 import { test } from "vitest";
 
 test("a check finds each planted fault", () => expectToPass(["packages/sim/test/mutants/run.js"], { FAULTS: "" }));

@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { bundleForWeb } from "@sealane/tidy/bundle";
+import { bundleForWeb } from "@sealane/test-support/bundle";
 import { utf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { optionsFor, policyText, proofOf, world } from "../../../ledger/test/witness-proof.js";

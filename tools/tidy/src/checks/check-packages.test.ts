@@ -1,5 +1,5 @@
+import { tsBlocks } from "@sealane/test-support/ts-blocks";
 import { expect, test } from "vitest";
-import { tsBlocks } from "../support/ts-blocks.js";
 import { checkDependencies, checkReadmes, checkVersions } from "./check-packages.js";
 
 test.each(["1.2.3", "^1.2.3", "*", "workspace:*"])("finds version %s of an npm package", (version) => {

@@ -1,6 +1,6 @@
 /** Checks that every test runs, and that its file's name alone says when. */
 import path from "node:path";
-import { tierOf } from "../run/tiers.js";
+import { tierOf } from "@sealane/test-support/tiers";
 import type { Repository, Violation } from "./repository.js";
 
 /** Names that one test runner or another takes for a test. */

@@ -421,7 +421,7 @@ export const IMPORT_TABLE: Readonly<Record<string, readonly Part[]>> = {
     {
       ...demo,
       entry: "src/record.ts",
-      workspace: [...demo.workspace, "@sealane/tidy/chromium"],
+      workspace: [...demo.workspace, "@sealane/test-support/chromium"],
       npm: [...demo.npm, "playwright-core"],
     },
     {

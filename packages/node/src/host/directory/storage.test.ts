@@ -5,7 +5,7 @@ import { nativeSuite as suite } from "@sealane/crypto/native";
 import { LedgerSecrets } from "@sealane/ledger";
 import { Ledger } from "@sealane/ledger/append";
 import { openLedger } from "@sealane/ledger/files";
-import { fakeNodeTimers } from "@sealane/tidy/fake-timers";
+import { fakeNodeTimers } from "@sealane/test-support/fake-timers";
 import { seqno, utf8, view } from "@sealane/wire";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { systemClock } from "../shared/clock.js";

@@ -20,11 +20,11 @@ import { fileURLToPath } from "node:url";
 
 /** The programs from conda-forge and from npm are installed in these folders. */
 export const PREFIXES = {
-  conda: fileURLToPath(new URL("../../../../.sealane/programs/conda", import.meta.url)),
-  npm: fileURLToPath(new URL("../../../../.sealane/programs/npm", import.meta.url)),
+  conda: fileURLToPath(new URL("../../../.sealane/programs/conda", import.meta.url)),
+  npm: fileURLToPath(new URL("../../../.sealane/programs/npm", import.meta.url)),
 };
 /** The command `sealane`, bundled as in the package. `pnpm build` makes it. */
-export const SEALANE = fileURLToPath(new URL("../../../pack/dist/dist/cli/dist/main.js", import.meta.url));
+export const SEALANE = fileURLToPath(new URL("../../pack/dist/dist/cli/dist/main.js", import.meta.url));
 /** Debian keeps the sources of Go's libraries here. */
 export const GOPATH = "/usr/share/gocode";
 const POSTGRES_VERSIONS = "/usr/lib/postgresql";
@@ -129,7 +129,7 @@ export function missing(name) {
 /** @param {string} name */
 function entryOf(name) {
   const entry = PROGRAMS[name];
-  if (entry === undefined) throw new RangeError(`Add ${name} to the list in tools/tidy/src/support/programs.js.`);
+  if (entry === undefined) throw new RangeError(`Add ${name} to the list in tools/test-support/src/programs.js.`);
   return entry;
 }
 

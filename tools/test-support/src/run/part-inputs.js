@@ -17,11 +17,11 @@ const PAGE = /^docs\/|\.md$/;
 /** A path in quotes. If it has a variable, the match ends before that. */
 const QUOTED = /(?<=["'`])[\w@./-]+(?=["'`]|(\$\{))/g;
 /** All tests load this package. It names the root only to find its way, so its paths do not count. */
-const SUPPORT = "tools/tidy";
+const SUPPORT = "tools/test-support";
 /** These make the bundled command, which the support exports as `SEALANE`. */
 const COMMAND = ["tools/pack", "apps/cli"];
 /** This file changes only the order of the parts. */
-const TIMES = "tools/tidy/src/run/slow-files.txt";
+const TIMES = "tools/test-support/src/run/slow-files.txt";
 
 /**
  * @param {Files} files

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { ROOT } from "../src/run/times.js";
-import { tierConfig } from "../src/support/vitest.js";
+import { tierConfig } from "../src/vitest.js";
 
 const dir = mkdtempSync(join(tmpdir(), "sealane-report-"));
 writeFileSync(join(dir, "ships.test.js"), 'test("ship one", () => {});\ntest.skip("ship two", () => {});\n');
@@ -28,7 +28,7 @@ test.each([
   [["ships.test.js:1"], undefined],
 ])("a run with %j says: %s", (words, failure) => {
   const vitest = [join(ROOT, "node_modules/vitest/vitest.mjs"), "run", "--globals"];
-  const report = ["--reporter", join(ROOT, "tools/tidy/src/run/report.js")];
+  const report = ["--reporter", join(ROOT, "tools/test-support/src/run/report.js")];
   const { status, stdout } = spawnSync(process.execPath, [...vitest, ...report, ...words], { cwd: dir });
   expect(String(stdout)).toMatch(failure ?? "");
   expect(status).toBe(failure === undefined ? 0 : 1);

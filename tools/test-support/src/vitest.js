@@ -8,8 +8,8 @@ import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig } from "vitest/config";
-import { TIER_NAMES, TIERS } from "../run/tiers.js";
-import { SlowestFirst } from "../run/times.js";
+import { TIER_NAMES, TIERS } from "./run/tiers.js";
+import { SlowestFirst } from "./run/times.js";
 
 const MINUTE_MS = 60_000;
 /**
@@ -30,7 +30,7 @@ const ENV = { quick: { ...NO_AUTHORITIES, PATH: here("./no-programs") }, long: N
 
 /**
  * The settings of one tier.
- * @param {import("../run/tiers.js").Tier} tier
+ * @param {import("./run/tiers.js").Tier} tier
  * @param {{ folders?: string, isBuilt?: boolean }} [options] - `folders` is a pattern for the
  * packages, from the root of the run.
  */
@@ -102,7 +102,7 @@ function compiledFiles() {
  * @returns {import("vite").Plugin}
  */
 function alwaysReport() {
-  const report = here("../run/report.js");
+  const report = here("./run/report.js");
   return {
     name: "always-report",
     configureVitest({ vitest: { config } }) {

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { typeErrors, writeExamples } from "./examples.js";
 
-const folder = fileURLToPath(new URL("../../.sealane/examples-test", import.meta.url));
+const folder = fileURLToPath(new URL("../.sealane/examples-test", import.meta.url));
 
 test("writes each example as a module, and removes old ones", () => {
   writeExamples(folder, ["one();", "two();"]);
@@ -17,7 +17,7 @@ test("reports type errors with the example's number", async () => {
   writeExamples(folder, [
     "const right: readonly number[] = [1];\nif (right[0] === 2) throw new Error();\n",
     "const list: readonly number[] = [];\nconst first: number = list[0];\nif (first === 1) throw new Error();\n",
-    'import { missing } from "@sealane/tidy/readme";\nmissing();\n',
+    'import { missing } from "@sealane/test-support/readme";\nmissing();\n',
   ]);
   const errors = await typeErrors(folder);
   expect(errors).toHaveLength(2);

@@ -7,7 +7,7 @@ let runs = 0;
 
 /** A module runs only once, so each example gets a folder of its own. */
 async function run(example: string): Promise<void> {
-  const folder = fileURLToPath(new URL(`../../.sealane/results-test-${runs++}`, import.meta.url));
+  const folder = fileURLToPath(new URL(`../.sealane/results-test-${runs++}`, import.meta.url));
   const [file = ""] = writeExamples(folder, [example]);
   checkResults(await import(/* @vite-ignore */ pathToFileURL(file).href));
 }

@@ -9,9 +9,9 @@ const FILES = {
   "README.md": "",
   "docs/one.txt": "",
   "docs/two.txt": "",
-  "tools/tidy/package.json": manifest("tidy"),
-  "tools/tidy/src/support/pass.ts": 'new URL("../../../..", import.meta.url)',
-  "tools/tidy/src/run/slow-files.txt": "",
+  "tools/test-support/package.json": manifest("test-support"),
+  "tools/test-support/src/pass.ts": 'new URL("../../../..", import.meta.url)',
+  "tools/test-support/src/run/slow-files.txt": "",
   "tools/pack/package.json": manifest("pack"),
   "tools/pack/src/bundle.js": 'new URL("../../..", import.meta.url)',
   "apps/cli/package.json": manifest("cli", { dependencies: { "@sealane/other": "" } }),
@@ -24,7 +24,7 @@ const FILES = {
   "packages/other/package.json": manifest("other"),
   "packages/other/test/fixture.ts": "",
 };
-const ALWAYS = ["pnpm-lock.yaml", "vitest.config.js", "tools/tidy/src/support/pass.ts", "packages/a/test/helper.ts"];
+const ALWAYS = ["pnpm-lock.yaml", "vitest.config.js", "tools/test-support/src/pass.ts", "packages/a/test/helper.ts"];
 const BASE = [...ALWAYS, "packages/c/src/index.ts"];
 const OTHER = "packages/other/test/fixture.ts";
 

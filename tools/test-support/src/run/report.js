@@ -1,6 +1,6 @@
 /** Ends a run with the times of its slow files, and fails it if it did less than it was asked to. */
 import { existsSync } from "node:fs";
-import { SHARED } from "../support/shared.js";
+import { SHARED } from "../shared.js";
 import { pathOf, timeLine } from "./times.js";
 
 /** A test that reads the data of other implementations has these words in its name. */
