@@ -154,7 +154,7 @@ groups:
           action: >-
             The node will soon refuse clients, or disconnect some. Look for what is slow: the disk, the
             processor, or the network to the other nodes. If nothing is, send less, or spread the clients
-            over all nodes. The table "Queues in the metrics" of docs/limits.md explains the name.
+            over all nodes. The table "Queues in the metrics" of docs/reference/limits.md explains the name.
       - alert: SealaneBackupOld
         # A node that was never backed up counts too.
         expr: time() - max by (job, namespace, service) (sealane_backup_timestamp_seconds or 0 * sealane_can_commit) > 3600

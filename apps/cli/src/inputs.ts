@@ -1,6 +1,6 @@
 /**
- * Reads the files that users name: certificates, keys, ledger secrets. docs/files.md lists their
- * forms. Errors name the file, and never quote it.
+ * Reads the files that users name: certificates, keys, ledger secrets. docs/reference/files.md
+ * lists their forms. Errors name the file, and never quote it.
  */
 import { statSync } from "node:fs";
 import { createSecureContext } from "node:tls";

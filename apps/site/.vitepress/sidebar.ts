@@ -14,11 +14,7 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
   return [
     group("Start", ["README.md", ...docs("start", "install", "tutorial")], false),
     group("Concepts", docs("concepts", "guarantees", "threat-model", "comparisons", "performance"), false),
-    group(
-      "Build",
-      docs("embedded", "personal-data", "applications", "audit-log", "audit-log-database", "append"),
-      false,
-    ),
+    group("Build", docs("embedded", "personal-data", "applications", "audit-log", "audit-log-database"), false),
     group(
       "Operate",
       docs(
@@ -34,10 +30,7 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
       false,
     ),
     group("Prove", docs("auditor", "witnesses"), false),
-    group("Reference", [
-      ...docs("api", "folder", "files", "limits", "audit-log-persons", "glossary"),
-      "apps/site/reference/README.md",
-    ]),
+    group("Reference", [...pagesIn("docs/reference"), "apps/site/reference/README.md"]),
     group("Examples", readmesIn("examples")),
     group("Packages", [...readmesIn("packages"), "apps/cli/README.md"]),
     group("How it works", docs("architecture", "design", "testing")),

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { newFolder, opened } from "./support.js";
 
 const EVENTS = 2_000;
-const limits = await readFile(new URL("../../../docs/limits.md", import.meta.url), "utf8");
+const limits = await readFile(new URL("../../../docs/reference/limits.md", import.meta.url), "utf8");
 const fields = { total: 900, currency: "EUR", by: "ada@example.com", note: "in a weekly payment run" };
 const eventOf = (number) => ({ action: "invoice.approved", invoice: `2027-${100_000 + number}`, ...fields });
 

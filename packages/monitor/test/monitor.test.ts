@@ -89,7 +89,7 @@ test("metrics, readiness and log tell when the service works, and when it does n
   expect(text).toMatch(/^sealane_queue\{queue="writes"\} 0$/m);
   expect(text).toMatch(/^sealane_queue_limit\{queue="writes"\} 20000$/m);
   expect(text).toMatch(/^sealane_commit_seconds_count [1-9]/m);
-  const limits = await readFile(new URL("../../../docs/limits.md", import.meta.url), "utf8");
+  const limits = await readFile(new URL("../../../docs/reference/limits.md", import.meta.url), "utf8");
   const queues = Array.from(text.matchAll(/^sealane_queue\{queue="(\w+)"\}/gm), ([, queue]) => `| \`${queue}\` `);
   for (const queue of queues) expect(limits).toContain(queue);
   expect(queues).toContain("| `peer_bytes` ");

@@ -1,4 +1,4 @@
-/** `docs/api.md` agrees with the tables from which a node answers. */
+/** `docs/reference/api.md` agrees with the tables from which a node answers. */
 import { readFileSync } from "node:fs";
 import { ERROR_CODES } from "@sealane/wire/api";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { RequestError } from "../src/base/errors.js";
 import { HOST_ROUTES, type Right, SERVICE_ROUTES } from "../src/base/rights.js";
 import { nameOf } from "../src/base/routing.js";
 
-const page = readFileSync(new URL("../../../docs/api.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../docs/reference/api.md", import.meta.url), "utf8");
 
 /** The rows of a section's tables, by the code in their first cell. */
 function rowsOf(heading: string): readonly (readonly string[])[] {

@@ -32,7 +32,7 @@ export type Note = (message: string) => void;
 export const FORMATS = ["json", "array", "csv", "tsv"] as const;
 export type Format = (typeof FORMATS)[number];
 
-/** The flags that say how to read the input. docs/append.md describes them. */
+/** The flags that say how to read the input. docs/reference/append.md describes them. */
 export interface ReadOptions {
   readonly format?: Format;
   readonly encoding?: string;

@@ -1,4 +1,7 @@
-/** Prints rows as they come, until nobody reads them. docs/append.md describes the formats. */
+/**
+ * Prints rows as they come, until nobody reads them. docs/reference/append.md describes the
+ * formats.
+ */
 import { CsvCells, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
 import { withLongEscapes } from "@sealane/wire/internal";

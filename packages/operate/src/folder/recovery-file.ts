@@ -1,6 +1,7 @@
 /**
- * The one file that the owner of a folder keeps (docs/files.md). It has the two private keys of the
- * folder's member, and a certificate of its service. A restore changes none of the three.
+ * The one file that the owner of a folder keeps (docs/reference/files.md). It has the two private
+ * keys of the folder's member, and a certificate of its service. A restore changes none of the
+ * three.
  */
 import { createPrivateKey, createPublicKey, privateDecrypt, publicEncrypt } from "node:crypto";
 import { existsSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
- * A reader's place in the ledger (docs/api.md#continue-later). After a restore, new transactions
- * can get the ids of lost ones. But each restore gives the service a new key. So a position is the
- * id of a transaction, and the beginning of the id that the service had then, as in
+ * A reader's place in the ledger (docs/reference/api.md#continue-later). After a restore, new
+ * transactions can get the ids of lost ones. But each restore gives the service a new key. So a
+ * position is the id of a transaction, and the beginning of the id that the service had then, as in
  * `2.17-5f0c61d2a9b47e38`.
  */
 import { WireError } from "../errors.js";

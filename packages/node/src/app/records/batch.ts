@@ -1,4 +1,4 @@
-/** Changes many records in one transaction (docs/api.md#records). */
+/** Changes many records in one transaction (docs/reference/api.md#records). */
 import type { Transaction } from "@sealane/kv";
 import { fieldsOf, formatTxId } from "@sealane/wire";
 import type { BatchResult } from "@sealane/wire/api";

@@ -1,4 +1,4 @@
-/** Reads the parameters of questions about the past (docs/api.md#the-past). */
+/** Reads the parameters of questions about the past (docs/reference/api.md#the-past). */
 
 import { fromBase64, parseTxId, utf8, WireError } from "@sealane/wire";
 import { HISTORY_PAGE_ITEMS_MAX, type Position, parsePosition, READ_AFTER } from "@sealane/wire/api";

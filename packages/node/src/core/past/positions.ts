@@ -1,6 +1,6 @@
 /**
  * Names the positions of committed entries, and refuses those that this ledger never had
- * (docs/api.md#continue-later).
+ * (docs/reference/api.md#continue-later).
  */
 import type { Reader } from "@sealane/kv";
 import { formatTxId, type Seqno, seqno, type TxId, type View } from "@sealane/wire";

@@ -1,6 +1,7 @@
 /**
  * Reads the keys and values of a map in the form that they had when they were written
- * (docs/api.md#old-values). Today's codec would refuse an old value, or read it as another one.
+ * (docs/reference/api.md#old-values). Today's codec would refuse an old value, or read it as
+ * another one.
  *
  * A migration of the entries of a map brings the codecs from before it. Any other migration may
  * change a form without saying so. A codec is then trusted only if it shows the very text or JSON
