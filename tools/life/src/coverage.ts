@@ -53,20 +53,22 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
 
 export interface Pages {
   readonly guarantees: string;
+  /** The text of docs/spec/life.md. */
+  readonly specification: string;
   /** The text of each of `TASK_PAGES`, by its name. */
   readonly operations: Readonly<Record<string, string>>;
 }
 
 /** @returns one sentence for each thing that is missing. */
-export function gapsIn({ guarantees, operations }: Pages): string[] {
-  const table = readTable(guarantees);
+export function gapsIn({ guarantees, specification, operations }: Pages): string[] {
+  const table = readTable(specification);
   const rows = [...table.keys()];
   const columns = [...(table.values().next().value?.cells.keys() ?? [])];
   const links = [...table.values()].map(({ link }) => link);
   const unlinked = Object.entries(operations).flatMap(([name, text]) =>
     [...text.matchAll(/^## (.+)$/gm)]
       .map(([, heading = ""]) => heading)
-      .filter((task) => !links.includes(`${name}#${anchorOf(task)}`)),
+      .filter((task) => !links.includes(`../${name}#${anchorOf(task)}`)),
   );
   const promised = promisesIn(guarantees);
   const checking = Object.values(PROMISED).flatMap((each) => (typeof each === "string" ? [] : each));

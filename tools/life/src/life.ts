@@ -24,7 +24,7 @@ export interface LifeOptions {
   readonly steps?: readonly string[] | undefined;
   /** Checks only these promises. Default: all. */
   readonly promises?: readonly string[] | undefined;
-  /** Default: that of docs/guarantees.md. */
+  /** Default: that of docs/spec/life.md. */
   readonly table?: Table;
   readonly onStep?: ((operation: string) => void) | undefined;
 }

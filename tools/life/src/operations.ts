@@ -1,6 +1,6 @@
 /**
  * The tasks of an operator, each in the order that the manual gives. Their names are those
- * of the rows in docs/guarantees.md.
+ * of the rows in docs/spec/life.md.
  */
 import { deepStrictEqual, ok } from "node:assert";
 import { FIRST_RELEASE } from "@sealane/release-data/programs";

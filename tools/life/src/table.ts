@@ -1,15 +1,15 @@
-/** Reads the table in docs/guarantees.md that says what each operation does to each promise. */
+/** Reads the table in docs/spec/life.md that says what each operation does to each promise. */
 import { readFileSync } from "node:fs";
 
-const GUARANTEES = new URL("../../../docs/guarantees.md", import.meta.url);
-export const SECTION = "## Over the life of a service";
+const SPECIFICATION = new URL("../../../docs/spec/life.md", import.meta.url);
+export const SECTION = "## 1. Operations and promises";
 
 /** The words that a cell may have in place of "holds". The page explains each of them. */
 export const EFFECTS = ["cut", "named", "marked", "refused", "confirmed", "from 0.3.0"] as const;
 export type Effect = (typeof EFFECTS)[number];
 
 export interface Row {
-  /** Where the manual describes the operation, such as `operations.md#back-up`. */
+  /** Where the manual describes the operation, such as `../operations.md#back-up`. */
   readonly link: string;
   /** The effects on each promise. */
   readonly cells: ReadonlyMap<string, readonly Effect[]>;
@@ -18,16 +18,16 @@ export interface Row {
 /** The rows by the names of their operations. */
 export type Table = ReadonlyMap<string, Row>;
 
-export function guarantees(): string {
-  return readFileSync(GUARANTEES, "utf8");
+export function specification(): string {
+  return readFileSync(SPECIFICATION, "utf8");
 }
 
 /** @throws {Error} when the page has no such table, or a cell has an unknown word. */
-export function readTable(page: string = guarantees()): Table {
+export function readTable(page: string = specification()): Table {
   const lines = page.slice(page.indexOf(SECTION)).split("\n");
   const rest = lines.slice(lines.findIndex((line) => /^\| operation +\|/.test(line)));
   const [head, , ...rows] = rest.slice(0, rest.indexOf("")).map(cellsOf);
-  if (head === undefined) throw new Error(`docs/guarantees.md has no table of operations below "${SECTION}"`);
+  if (head === undefined) throw new Error(`docs/spec/life.md has no table of operations below "${SECTION}"`);
   return new Map(
     rows.map(([first = "", ...cells]) => {
       const [, name, link] = /^\[(.+)\]\((.+)\)$/.exec(first) ?? [];

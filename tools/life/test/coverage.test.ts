@@ -1,15 +1,15 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { gapsIn, TASK_PAGES } from "../src/coverage.js";
-import { guarantees, readTable } from "../src/table.js";
+import { readTable, specification } from "../src/table.js";
 
+const page = (name) => readFileSync(new URL(`../../../docs/${name}`, import.meta.url), "utf8");
 const pages = {
-  guarantees: guarantees(),
-  operations: Object.fromEntries(
-    TASK_PAGES.map((name) => [name, readFileSync(new URL(`../../../docs/${name}`, import.meta.url), "utf8")]),
-  ),
+  guarantees: page("guarantees.md"),
+  specification: specification(),
+  operations: Object.fromEntries(TASK_PAGES.map((name) => [name, page(name)])),
 };
-const edited = (find, replace) => ({ ...pages, guarantees: pages.guarantees.replace(find, replace) });
+const edited = (name, find, replace) => ({ ...pages, [name]: pages[name].replace(find, replace) });
 
 test("every task of the manual and every promise is in the table and in the test, or has an exception", () => {
   expect(gapsIn(pages)).toEqual([]);
@@ -21,19 +21,19 @@ test("a new task of the manual is noticed", () => {
 });
 
 test("a new promise is noticed", () => {
-  expect(gapsIn(edited("- **Damage is", "- **Writes are fast.** They are.\n- **Damage is"))).toEqual([
+  expect(gapsIn(edited("guarantees", "- **Damage is", "- **Writes are fast.** They are.\n- **Damage is"))).toEqual([
     'The promise "Writes are fast" needs a column, or an exception.',
   ]);
 });
 
 test("a row or a column that the test does not know is noticed", () => {
-  expect(gapsIn(edited("| [spare]", "| [standby]"))).toEqual([
+  expect(gapsIn(edited("specification", "| [spare]", "| [standby]"))).toEqual([
     'The row "standby" needs an operation.',
     'The operation "spare" needs a row.',
   ]);
-  expect(gapsIn(edited("| witnesses |", "| notaries |"))).toContain('The column "notaries" needs a check.');
+  expect(gapsIn(edited("specification", "| witnesses |", "| notaries |"))).toContain('The column "notaries" needs a check.');
 });
 
 test("a cell with an unknown word is refused", () => {
-  expect(() => readTable(edited("| holds |", "| mostly |").guarantees)).toThrow('a cell says "mostly"');
+  expect(() => readTable(edited("specification", "| holds |", "| mostly |").specification)).toThrow('a cell says "mostly"');
 });

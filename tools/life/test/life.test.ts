@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { failureText } from "../src/report.js";
-import { guarantees, readTable } from "../src/table.js";
+import { readTable, specification } from "../src/table.js";
 import { expectGoodLife, simulate } from "./support.js";
 
 test("a simulated service keeps every promise through the tasks that touch its past", () =>
@@ -10,7 +10,7 @@ test("a write succeeds although a primary with a full disk hands over before it 
   expectGoodLife({ seed: 4, release: "0.3.0", steps: ["full disk"] }));
 
 test("a broken promise names the seed, the steps and the command that repeats them", async () => {
-  const table = readTable(guarantees().replace(/(\[new key\].*)confirmed/, "$1holds"));
+  const table = readTable(specification().replace(/(\[new key\].*)confirmed/, "$1holds"));
   const steps = ["new user", "new key", "restart"];
   const options = { seed: 4, release: "today", steps, promises: ["kept files"], table };
   const lines = failureText(await simulate(options), options, false).split("\n");

@@ -1,4 +1,4 @@
-/** The checks for each column of the table in docs/guarantees.md. They run in this order. */
+/** The checks for each column of the table in docs/spec/life.md. They run in this order. */
 import type { Service } from "../service.js";
 import { backup } from "./backup.js";
 import { copies } from "./copies.js";
