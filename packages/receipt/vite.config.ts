@@ -1,6 +1,6 @@
 /**
  * Builds three files that work alone: the element as `sealane-receipt.js`, the page `receipt.html`,
- * and `audit.html`, with which every auditor's file begins. `viewer.js` exports its text.
+ * and `audit.html`, with which every report begins. `viewer.js` exports its text.
  */
 import { createHash } from "node:crypto";
 import { defineConfig, type Plugin } from "vite";

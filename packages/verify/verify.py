@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks a proof, an auditor's file, a receipt or a checkpoint of a Sealane service, offline.
+"""Checks a proof, a report, a receipt or a checkpoint of a Sealane service, offline.
 
     python3 verify.py FILE --service-cert service.pem [--policy witnesses.txt] [--list]
 
@@ -56,7 +56,7 @@ ROW_NAMES = "time txId caller user key value decoded number state event details"
 OTHER_KEY = ("another key has signed it. A restore gives a ledger a new certificate, so add those of other times with "
              "more --service-cert. If members have changed the key of a service, add --with")
 USERS_MAP = "public:sealane.gov.users"
-# An auditor's file begins with the page that a browser runs. These are the SHA-256 of the true ones.
+# A report begins with the page that a browser runs. These are the SHA-256 of the true ones.
 VIEWERS = [
     "97b054d71fae9a129233128bbcc995679f4febd1cd08f881c538e86dc7a9f985",  # 0.3.0
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
@@ -1457,7 +1457,7 @@ def check_bundle(given, trust, policy):
 
 
 class AuditFile:
-    """Reads the lines of an auditor's file, and holds one page at a time (P 7, P 8)."""
+    """Reads the lines of a report, and holds one page at a time (P 7, P 8)."""
 
     def __init__(self, stream):
         self.stream = stream
@@ -2157,7 +2157,7 @@ def identify(stream):
         return "proof" if re.search(r'"sealane\\?/(proof|export|state|bundle)\\?/', given) else "receipt", given
     if given.startswith("c2sp.org/tlog-proof@"):
         return "witness-proof", given
-    need(re.match(r".+\n\d+\n[\w+/]{43}=\n", given), "this is not a proof, an auditor's file, a receipt or a checkpoint")
+    need(re.match(r".+\n\d+\n[\w+/]{43}=\n", given), "this is not a proof, a report, a receipt or a checkpoint")
     return "checkpoint", given
 
 
@@ -2438,8 +2438,8 @@ def check_options(options, kind):
     """No option may go unused because of the kind of the file."""
     is_note = kind in ("witness-proof", "checkpoint")
     for is_wrong, why in (
-        (options.list and kind != "audit-file", "--list is only for an auditor's file"),
-        (options.details and kind != "audit-file", "--details is only for an auditor's file"),
+        (options.list and kind != "audit-file", "--list is only for a report"),
+        (options.details and kind != "audit-file", "--details is only for a report"),
         (options.references and (is_note or kind == "consistency-receipt"), "--with is not for such a file"),
         (options.policy and kind == "consistency-receipt", "--policy is not for such a file"),
         (not options.policy and is_note, "this kind of file needs --policy"),
@@ -2644,7 +2644,7 @@ def parse_options(arguments):
     for flag, (name, _, metavar, words) in FLAGS.items():
         add(flag, dest=name, metavar=metavar, help=words)
     add("--details", action="store_true", help="demand the details of events; a file without them lacks them all")
-    add("--list", action="store_true", help="print each change, value or event of an auditor's file")
+    add("--list", action="store_true", help="print each change, value or event of a report")
     add("--json", action="store_true", help="print the verdict as one line of JSON, and one more for each row")
     # The values are read here, because argparse takes a key such as -a for an option.
     values, others, words = {"accept_recovery": [], "references": []}, [], iter(arguments)

@@ -1,4 +1,4 @@
-/** From an existing database to an auditor's file, with commands alone. */
+/** From an existing database to a report, with commands alone. */
 
 import { execFile } from "node:child_process";
 import { chmod, readFile, writeFile } from "node:fs/promises";

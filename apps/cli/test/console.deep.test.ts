@@ -198,10 +198,10 @@ test("the console shows three nodes and their data, and outlives any of them", a
   await type(page, page.getByLabel("Caller"), "bob");
   await expect.poll(rows).toBe(4);
   await see("removed");
-  await press(page, button("Get an auditor's file"));
+  await press(page, button("Get a report"));
   await see("Empty the field Caller");
   await page.getByLabel("Caller").clear();
-  expect(await save(button("Get an auditor's file"))).toContain("The period is complete: 61 changes");
+  expect(await save(button("Get a report"))).toContain("The period is complete: 61 changes");
   await page.locator(".evidence .tag.warn", { hasText: "on the operators' word" }).waitFor();
   await press(page, page.getByText("Check a kept file"));
   const kept = (await readdir(at("."))).find((name) => name.startsWith("audit-")) ?? "";

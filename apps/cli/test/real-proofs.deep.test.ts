@@ -153,7 +153,7 @@ test("three nodes with users: only auditors get proofs, from every node, and the
   expect(await command([...exporting, "--prefix", "x", ...olga])).toEqual(fails(/"prefix"/));
 });
 
-test("an auditor's file fails if a row is left out, changed or added, and under another certificate", async () => {
+test("a report fails if a row is left out, changed or added, and under another certificate", async () => {
   const at = await newDirectory();
   const { client, service, trust } = await run(at("node0"), "start", ...LISTEN);
   await client.put("early", 0);
@@ -210,7 +210,7 @@ test("an auditor's file fails if a row is left out, changed or added, and under 
     html.slice(0, -4),
     `${html}<p>All is well.</p>\n`,
   ])
-    expect(await verify(text, "--list")).toEqual(fails(/the auditor's file is not valid/));
+    expect(await verify(text, "--list")).toEqual(fails(/the report is not valid/));
   expect(await verify(html.replaceAll("\n", "\r\n"))).toMatchObject({ code: 0, err: "" });
   expect(await verify(html.replace("<title>", "<script>lie()</script><title>"))).toEqual(fails(/other-viewer/));
 

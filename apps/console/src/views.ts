@@ -31,7 +31,7 @@ export interface Answers {
   readonly proof: Evidence;
   /** Takes `map`, and optionally `prefix`, `since` and `until`. */
   readonly audit: Evidence;
-  /** Takes `file`, a proof or an auditor's file in base64. */
+  /** Takes `file`, a proof or a report in base64. */
   readonly kept: Omit<Evidence, "fileName" | "content">;
   readonly governance: Governance;
   /** Optionally takes `next`. */
@@ -190,7 +190,7 @@ export interface Download {
   readonly content: string;
 }
 
-/** A proof or an auditor's file that the server has verified. */
+/** A proof or a report that the server has verified. */
 export interface Evidence extends Download {
   readonly title: string;
   readonly isWhole: boolean;

@@ -29,7 +29,7 @@ test("a pair that loses a node says so, and a waiting write commits later", asyn
   await receipt.locator("sealane-receipt .title.open").waitFor();
   await receipt.close();
 
-  // The proof shows the content. The auditor's file has it too, and opens from disk.
+  // The proof shows the content. The report has it too, and opens from disk.
   await page.locator('[data-write="later"]').getByRole("link", { name: "Proof" }).press("Enter");
   await page.locator(".shown-proof .title.good").waitFor();
   const [key, value, , , time] = await page.locator(".shown-proof dd").allTextContents();

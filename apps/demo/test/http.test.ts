@@ -124,7 +124,7 @@ test("a receipt is a link to a page that asks nobody", async () => {
   expect(await (await get("/simulator")).text()).toContain("<title>Sealane simulator</title>");
 });
 
-test("a proof needs a key and a transaction, and the auditor's file is a download", async () => {
+test("a proof needs a key and a transaction, and the report is a download", async () => {
   const app = pageApp(fakeControl(2), PORT);
   const get = (path: string) => app.request(`http://${HOST}${path}`, { headers: { host: HOST } });
   expect(await (await get("/api/proofs/2.17?key=a%2Fb")).json()).toMatchObject({ link: "proof-of-a/b-at-2.17" });

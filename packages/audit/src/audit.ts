@@ -161,7 +161,7 @@ export class Audit {
   }
 
   /**
-   * Yields the text of an auditor's file. A period has the events that reached the ledger in it.
+   * Yields the text of a report. A period has the events that reached the ledger in it.
    * @example
    * await writeFile("audit.html", audit.export({ since: new Date("2026-01-01") }));
    * await writeFile("invoice.html", audit.export({ table: "invoices", key: 17 }));

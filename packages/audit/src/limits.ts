@@ -8,7 +8,7 @@ export const BATCH_NOTICE_BYTES_MAX = 128 * 1024;
 export const BATCH_ERASED_MAX = 10_000;
 /**
  * In a larger row, digests replace the large values. An event holds two rows, and must fit into one
- * line of an auditor's file.
+ * line of a report.
  */
 export const ROW_BYTES_MAX = 12 * 1024 * 1024;
 /** A query of `erase` or of a hold takes this many values. */

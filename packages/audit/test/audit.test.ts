@@ -47,7 +47,7 @@ afterAll(async () => {
   await database.close();
 });
 
-test("the auditor's file shows the baseline, and each committed change and event", async () => {
+test("the report shows the baseline, and each committed change and event", async () => {
   const { events, rows, facts } = await read(html);
   expect(events).toMatchObject([
     { what: "start", source: "log" },

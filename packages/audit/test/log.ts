@@ -16,7 +16,7 @@ export async function fileOf(audit: Audit, period?: Parameters<Audit["export"]>[
   return html;
 }
 
-/** Checks an auditor's file. An absent event is the word that says why. */
+/** Checks a report. An absent event is the word that says why. */
 export async function readFile(html: string, serviceCertificate: string) {
   const check = new AuditFileCheck({ crypto: webCrypto(crypto.subtle), serviceCertificate });
   const rows: AuditRow[] = [];

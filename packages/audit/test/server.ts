@@ -96,7 +96,7 @@ export function useServer(isConcurrent = false) {
     return path;
   }
 
-  /** Sends all events, and reads the auditor's file. */
+  /** Sends all events, and reads the report. */
   async function exported(audit: Audit, options?: Parameters<Audit["export"]>[0]) {
     await audit.baseline();
     await audit.flush();

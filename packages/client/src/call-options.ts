@@ -4,7 +4,7 @@ export interface CallOptions {
   readonly signal?: AbortSignal | undefined;
   /** Replaces the client's timeout for this call. */
   readonly timeoutMs?: number | undefined;
-  /** Names the caller of this call. It needs a folder or a setting, and is the program's word. */
+  /** Names the caller of this call. It needs a folder or a setting. The name is unverified. */
   readonly as?: NamedCaller | undefined;
 }
 

@@ -98,7 +98,7 @@ export interface ConfirmOptions extends CallOptions {
 export type Demands = Pick<VerifyOptions, "asked" | "level" | "acceptedRecoveries" | "witnesses" | "isKnownViewer">;
 
 export interface ExportPage<Facts = ExportFacts> {
-  /** JSON, for `ExportCheck` or an auditor's file. */
+  /** JSON, for `ExportCheck` or a report. */
   readonly page: string;
   /** They are proven only when the last page has arrived. */
   readonly changes: readonly ProvenChange[];
@@ -194,8 +194,8 @@ export class Proofs {
   }
 
   /**
-   * Gets and checks the proof of every user's roles and credentials before `until`. In an auditor's
-   * file, these pages follow the line `CALLERS_LINE`. The client needs the right to read the users
+   * Gets and checks the proof of every user's roles and credentials before `until`. In a
+   * report, these pages follow the line `CALLERS_LINE`. The client needs the right to read the users
    * under `/node/maps`.
    */
   async *callers(options: Omit<ExportOptions, "since" | "prefix" | "endpoint">): AsyncGenerator<ExportPage, void> {
@@ -237,7 +237,7 @@ export class Proofs {
   }
 
   /**
-   * Verifies a kept proof or auditor's file, whichever key has signed it, with the help of the
+   * Verifies a kept proof or report, whichever key has signed it, with the help of the
    * service. `confirm` says how, and which right that needs.
    * @returns `refused` also if the service contradicts the file.
    * @example

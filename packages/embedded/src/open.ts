@@ -19,7 +19,7 @@ export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs
    * From `defineApp`. All processes on a folder need the same one. Default: JSON records by key.
    */
   readonly app?: App | undefined;
-  /** Names the caller of each call that names none itself. A proof calls it the program's word. */
+  /** Names the caller of each call that names none itself. A report marks it as unverified. */
   readonly as?: NamedCaller | undefined;
   /**
    * Keeps a backup in this directory, or in a store from `openStore`, such as a bucket. A write is

@@ -37,7 +37,7 @@ async function open(folder, options = {}) {
   return ledger;
 }
 
-test("a proof names the caller as the program's word, and the folder is private", async () => {
+test("a proof marks the caller as unverified, and the folder is private", async () => {
   const folder = await newFolder();
   const ledger = await open(folder, { as: "ada" });
   await ledger.put("invoice-1", { total: 900 });

@@ -1,4 +1,4 @@
-/** The auditor's file with its viewer. `@sealane/verify` describes and checks the data in it. */
+/** The report with its viewer. `@sealane/verify` describes and checks the data in it. */
 import { createHash } from "node:crypto";
 import { VIEWER } from "@sealane/receipt/viewer/internal";
 import { DATA_START, firstLine, readAuditLines } from "@sealane/verify/parts";

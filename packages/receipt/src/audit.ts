@@ -1,5 +1,5 @@
 /**
- * Entry point `@sealane/receipt/audit`: writes and reads the auditor's file, which is an export in
+ * Entry point `@sealane/receipt/audit`: writes and reads the report, which is an export in
  * a web page that checks it. It also puts proofs and exports into words. It needs Node.
  */
 export {

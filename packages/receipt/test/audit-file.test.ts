@@ -1,4 +1,4 @@
-/** Writing and reading the auditor's file. */
+/** Writing and reading the report. */
 import { expect, test } from "vitest";
 import { servicePem } from "../../ledger/test/fixture.js";
 import { checkExport } from "../../ledger/test/stamped.js";
@@ -41,7 +41,7 @@ test.each([
   expect(await read(saved, 1_001)).toMatchObject({ hasOwnViewer: true, pages });
 });
 
-test("a proof is no auditor's file", () => {
+test("a proof is no report", () => {
   expect(pages.map((page) => isAuditFile(Buffer.from(page)))).not.toContain(true);
   expect(isAuditFile(new Uint8Array())).toBe(false);
 });

@@ -1,4 +1,4 @@
-/** The auditor's file in a real browser, opened from disk. */
+/** The report in a real browser, opened from disk. */
 
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -26,7 +26,7 @@ need("pdftotext");
 const launch = chromiumLaunch();
 const RECORDED = "(recorded in the operators' ledger)";
 
-describe("the auditor's file in Chromium", () => {
+describe("the report in Chromium", () => {
   const [only = ""] = invoices().pages("records", MARCH, APRIL);
   const honest = fileOf([only]);
   const hostile = fileOf(invoices(writeHostile).pages("records", MARCH, APRIL));

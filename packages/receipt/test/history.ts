@@ -18,7 +18,7 @@ export const ERASED = 2;
 export const LOST = [hour(10), hour(11)];
 const SALT = "07".repeat(32);
 
-/** The lines of an auditor's file, or a proof and perhaps that of its caller. */
+/** The lines of a report, or a proof and perhaps that of its caller. */
 export interface Evidence {
   readonly name: string;
   readonly isProof: boolean;

@@ -4,7 +4,7 @@ import { evidenceIn, type FileContent } from "./kinds.js";
 import { anchorOf, isProof } from "./proof/verify-proof.js";
 
 /**
- * Returns a proof itself, or the last page of an auditor's file. `Proofs.confirm` of the client and
+ * Returns a proof itself, or the last page of a report. `Proofs.confirm` of the client and
  * `confirmWithLedger` of `@sealane/operate` take that.
  * @returns Empty text for a file that has no such part.
  * @throws {ReceiptError} `malformed`, `too-large`.

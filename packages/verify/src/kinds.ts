@@ -35,7 +35,7 @@ export const KIND_NAMES = {
 
 export type Kind = keyof typeof KIND_NAMES;
 
-/** Give an auditor's file in chunks, because it may be larger than the memory. */
+/** Give a report in chunks, because it may be larger than the memory. */
 export type FileContent = Uint8Array | string | AsyncIterable<Uint8Array>;
 
 export type Evidence =
@@ -72,7 +72,7 @@ export function identifyOriginal(file: Uint8Array | string): Evidence | undefine
   return evidence;
 }
 
-/** Only the reader of an auditor's file finds a mishap inside of one. */
+/** Only the reader of a report finds a mishap inside of one. */
 export function mishapOf(file: Uint8Array | string, evidence: Evidence | undefined): ReceiptError | undefined {
   if (evidence === undefined) return mishapOfUnknown(file);
   const ascii = evidence.kind === "proof" || evidence.kind === "receipt" ? decodeAscii(file) : "";
@@ -94,7 +94,7 @@ export function identify(file: Uint8Array | string): Evidence | undefined {
 }
 
 /**
- * Like `identifyOriginal`, but reads no more of an auditor's file than its beginning.
+ * Like `identifyOriginal`, but reads no more of a report than its beginning.
  * @throws {ReceiptError} `malformed` or `too-large`.
  */
 export async function identifyChunks(chunks: AsyncIterator<Uint8Array>): Promise<Evidence | undefined> {

@@ -37,11 +37,11 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
    * the title still names them.
    */
   readonly acceptedRecoveries?: readonly string[] | undefined;
-  /** Demands a known page in an auditor's file, as by `isOwnViewer` of `@sealane/receipt`. */
+  /** Demands a known page in a report, as by `isOwnViewer` of `@sealane/receipt`. */
   readonly isKnownViewer?: ((viewer: string) => boolean) | undefined;
   /** Demands the level `witnessed`. A file without a checkpoint needs the published `log` too. */
   readonly witnesses?: (QuorumOptions & { readonly log?: LogSource | undefined }) | undefined;
-  /** Demands a time stamp of RFC 3161 for each change that a proof or an auditor's file shows. */
+  /** Demands a time stamp of RFC 3161 for each change that a proof or a report shows. */
   readonly timestamps?: TimestampOptions | undefined;
   /** Answers the file's question again. It confirms or refutes what the root does not show. */
   readonly reference?: Reference | undefined;
@@ -53,7 +53,7 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
    */
   readonly record?: Uint8Array | ((salt: Uint8Array) => Promise<Uint8Array>) | undefined;
   /**
-   * Gets the rows of an auditor's file as they are read. **Only the verdict proves them.**
+   * Gets the rows of a report as they are read. **Only the verdict proves them.**
    * @param timeMs - The time of the last transaction so far.
    */
   readonly onRows?: ((rows: readonly AuditRow[], timeMs: number | undefined) => void | Promise<void>) | undefined;

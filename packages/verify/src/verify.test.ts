@@ -137,7 +137,7 @@ test("an endless stream is refused and closed, and the error of a stream is thro
   await expect(verify(failing(), trust)).rejects.toThrow("disk");
 });
 
-test("an auditor's file gives its rows and its viewer, and is limited while its period lasts", async () => {
+test("a report gives its rows and its viewer, and is limited while its period lasts", async () => {
   const keys = [];
   const onRows = (rows) => void keys.push(...rows.map(({ key }) => fromUtf8(key)));
   const verdict = await verify(auditFile(99_000), { ...trust, onRows });
@@ -181,7 +181,7 @@ describe("after a new key", () => {
   const serviceCertificate = pemEncode("CERTIFICATE", current.certificate);
   const id = spkiHash(suite, service.keyPair.publicKey.spki);
 
-  test("the word of a former key is limited, in a receipt as in a proof and an auditor's file", async () => {
+  test("the word of a former key is limited, in a receipt as in a proof and a report", async () => {
     const former = [{ id, last: parseTxId("2.99"), endedBy: "new-key" } as const];
     const identities = JSON.stringify(signIdentities(suite, current.keyPair, former));
     const { json } = history.receipts(2, [signAgain(own.trust.serviceCertificate, current)]);

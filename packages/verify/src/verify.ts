@@ -31,7 +31,7 @@ type Checks = VerifyOptions & { readonly crypto: ReceiptCrypto };
 interface Found {
   readonly finding: Finding;
   readonly anchors?: Anchors;
-  /** Whether a row of an auditor's file has a caller whom an embedded program has named. */
+  /** Whether a row of a report has a caller whom an embedded program has named. */
   readonly hasUnverifiedCallers?: boolean;
 }
 
@@ -42,7 +42,7 @@ const VIEWER_UNCHECKED = limit("The page in this file was not checked, so a brow
 const WITNESSES_UNCHECKED = limit("The file has signatures of witnesses. They count only with a policy of your own.");
 
 /**
- * Checks a receipt, a consistency receipt, a proof, an auditor's file, a witness proof or a
+ * Checks a receipt, a consistency receipt, a proof, a report, a witness proof or a
  * checkpoint. It needs no node and no clock. A false file gives a verdict, and never an exception.
  * @param file - As it was saved: text or bytes, in UTF-8 or UTF-16.
  * @throws {TypeError} for a mistake in the call, and what your own functions and streams throw.
@@ -60,7 +60,7 @@ export async function verify<K extends Kind = Kind>(file: FileContent, options: 
   try {
     const evidence = isWhole ? identifyOriginal(file) : chunks && (await identifyChunks(chunks));
     if (evidence === undefined)
-      throw new ReceiptError("malformed", "this is not a receipt, a proof, an auditor's file or a checkpoint");
+      throw new ReceiptError("malformed", "this is not a receipt, a proof, a report or a checkpoint");
     ({ kind } = evidence);
     // Only its pages say whether an HTML file holds a state.
     const mayBeState = kind === "audit-file" && options.kinds?.some((each) => each === "state-file");

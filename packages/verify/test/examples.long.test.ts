@@ -19,7 +19,7 @@ const [serviceCertificate, policy] = [blockOf("The certificate"), blockOf("The p
 
 const VIEWER = "<!doctype html>";
 
-/** A page of an export or a state is checked inside an auditor's file. */
+/** A page of an export or a state is checked inside a report. */
 function fileOf(block: string): string {
   if (block.startsWith("{") && /"format": ?"sealane\/(export|state)/.test(block))
     return fileOf(`${DATA_START}\n${firstLine(serviceCertificate)}${auditFilePage(block)}${auditFileEnd()}`);

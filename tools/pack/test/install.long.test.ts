@@ -89,7 +89,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
 
     test("the example of the channel runs as two processes", () => runChannelExample(project));
 
-    test("the auditor's file checks itself, and the command checks it", async () => {
+    test("the report checks itself, and the command checks it", async () => {
       const [, url] = await start(`sealane start --data-dir audited ${ANY_PORT}`, user)(/clients: +(\S+)/);
       const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "audited/service.pem" } };
       await sh("sealane put invoice-1 100 && sealane proof export --from 2020-01-01 --out audit.html", operator);

@@ -16,7 +16,7 @@ const LIBRARY = {
 /** What a program needs for a channel. It is kept from release 0.4.0 on. */
 const CHANNEL = { channel: "channel/dist/index.js", tcp: "channel/dist/tcp.js", native: "crypto/dist/native.js" };
 
-/** Writes `command.mjs`, `library.mjs` and the viewer of auditors' files to a folder. */
+/** Writes `command.mjs`, `library.mjs` and the viewer of reports to a folder. */
 export function bundle(checkout: string, folder: string): Promise<void> {
   return bundleWith(checkout, folder, LIBRARY, { command: join(checkout, "apps/cli/dist/main.js") });
 }
@@ -75,7 +75,7 @@ const withManifest: Plugin = {
 
 const VIEWER = /new URL\("([^"]+\/audit\.html)", import\.meta\.url\)/g;
 
-/** Programs copy a built page into each auditor's file. The bundles find it beside themselves. */
+/** Programs copy a built page into each report. The bundles find it beside themselves. */
 function withViewer(folder: string): Plugin {
   return {
     name: "with-viewer",

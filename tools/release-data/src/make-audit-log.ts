@@ -1,6 +1,6 @@
 /**
  * Makes an audit log with the library of a release: the tables of a real PostgreSQL, the node that
- * proves them, and an auditor's file. One person is erased, and the last event still waits in the
+ * proves them, and a report. One person is erased, and the last event still waits in the
  * database. From 0.4.0 on, the log also has expired events, a hold, and a batch that has skipped
  * the id of that last event. From 0.5.0 on, the expiry leaves a pack.
  */

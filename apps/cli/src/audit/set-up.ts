@@ -95,7 +95,7 @@ export function omissionWarnings(before: Status | undefined, { tables }: Status)
     const late = omit.filter((column) =>
       before?.tables.some((old) => old.table === table && !old.omit.includes(column)),
     );
-    const kept = `earlier events of ${table} keep the values of ${late.join(", ")}, and so does each auditor's file with such an event or its row`;
+    const kept = `earlier events of ${table} keep the values of ${late.join(", ")}, and so does each report with such an event or its row`;
     const keyless = `the primary key of ${table} is omitted, so the log has no history of single rows`;
     const named = `each event of ${table} has the value of ${person} as its person, although that column is omitted`;
     const isNamed = person !== null && omit.includes(person);

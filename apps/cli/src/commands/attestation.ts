@@ -80,7 +80,7 @@ export function addAttestation(program: Command, io: Io): void {
     .option("--preview", "only show the ledger that the node would recover; this needs no key")
     .option(
       "--contains <receipt>",
-      "give no share unless the ledger contains this receipt, proof or auditor's file; repeat it for several",
+      "give no share unless the ledger contains this receipt, proof or report; repeat it for several",
       paths,
     )
     .option("--root <hex>", "give no share unless the ledger has this root, which --preview shows")

@@ -27,7 +27,7 @@ export function addLedger(program: Command, io: Io): void {
     .option("--service-cert <file>", "check that the ledger belongs to the service with this certificate (PEM)")
     .option(
       "--contains <receipt>",
-      "fail if the ledger is forked or cut off before this receipt, proof or auditor's file; repeat it for several",
+      "fail if the ledger is forked or cut off before this receipt, proof or report; repeat it for several",
       paths,
     )
     .option("--json", "print the result as one JSON line")

@@ -120,11 +120,11 @@ export function addProof(program: Command, io: Io): void {
   });
 
   const verify = addCommand(proof, "verify", {
-    summary: "verify a proof or an auditor's file",
+    summary: "verify a proof or a report",
     hidden: true,
     description:
-      "Deprecated: use `sealane verify`, which exits with 0 only if every part is proven. Verify a proof or an auditor's " +
-      "file, and print what it shows. For some files with limits, the exit code is 0 as in release 0.3.0.",
+      "Deprecated: use `sealane verify`, which exits with 0 only if every part is proven. Verify a proof or a report, " +
+      "and print what it shows. For some files with limits, the exit code is 0 as in release 0.3.0.",
     example: example("verify proof.json", "verify audit.html --list"),
   })
     .argument("<proof>", "the proof, or the file of `sealane proof export`")

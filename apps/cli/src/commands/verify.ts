@@ -23,7 +23,7 @@ const QUESTION = ["--key", "--map", "--prefix", "--log", "--table", "--from", "-
 
 export function addVerify(program: Command, io: Io): void {
   const command = addCommand(program, "verify", {
-    summary: "say what a proof, a receipt, an auditor's file or a checkpoint proves",
+    summary: "say what a proof, a receipt, a report or a checkpoint proves",
     description:
       "Check a file, and print what it shows and whom you still have to trust. The exit code is 0 only if every part of it is " +
       "proven, and if it meets all your demands. A date means that whole day in UTC. A time needs its zone.",
@@ -32,7 +32,7 @@ export function addVerify(program: Command, io: Io): void {
       "verify audit.html --from 2025-01-01 --to 2025-12-31 --policy policy.txt --service-cert service.pem",
     ],
   })
-    .argument("<file>", "a proof, a receipt, an auditor's file or a checkpoint")
+    .argument("<file>", "a proof, a receipt, a report or a checkpoint")
     .addOption(
       serviceCertOption(
         "the certificates of the service that you trust (PEM); you may repeat it; a checkpoint needs none",
@@ -81,7 +81,7 @@ export function addCheckOptions(command: Command): Command {
   );
   command
     .option("--file <file>", "check that this is the file that `sealane proof file` has recorded")
-    .option("--list", "also print each change or value in an auditor's file")
+    .option("--list", "also print each change or value in a report")
     .option(
       "--with <source>",
       "check a file of any age with the current certificate, using a node's https address, a ledger directory, a consistency receipt or a chain of identities",

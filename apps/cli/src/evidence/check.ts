@@ -106,7 +106,7 @@ function refusalText(
   if (error.code === "cannot-check" && witnesses !== undefined && witnesses.log === undefined)
     return `"${path}" has no signatures of witnesses. Add --checkpoints with the place of the published log`;
   if (error.code === "below-level") return `the file is not accepted: ${why}`;
-  if (error.code === "other-viewer") return `the auditor's file is not accepted: ${why}`;
+  if (error.code === "other-viewer") return `the report is not accepted: ${why}`;
   if (error.code === "other-question") return `the file is not what you have asked for: ${why}`;
   if (error instanceof ContradictionError) return why;
   if (error.code === "bad-service-certificate") return `--service-cert: ${reason}`;
@@ -116,7 +116,7 @@ function refusalText(
     return `the proof is not accepted: ${why}. ${advice} a newer checkpoint`;
   }
   if (error instanceof WitnessError || kind === "witness-proof") return `the proof is not accepted: ${why}`;
-  if (kind === "audit-file") return `the auditor's file is not valid: ${why}`;
+  if (kind === "audit-file") return `the report is not valid: ${why}`;
   if (kind === undefined || kind === "checkpoint") return `the file is not valid: ${why}`;
   return `the ${kind === "proof" ? "proof" : "receipt"} is not valid: ${why}`;
 }

@@ -1,4 +1,4 @@
-/** Opens a file that somebody wants checked, such as a receipt, a proof or an auditor's file. */
+/** Opens a file that somebody wants checked, such as a receipt, a proof or a report. */
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
@@ -17,7 +17,7 @@ export interface EvidenceFile {
   readonly kind: Kind | undefined;
   /** Whether it is the proof of a file. */
   readonly isSalted: boolean;
-  /** An auditor's file on a disk may be larger than the memory, so it is read anew each time. */
+  /** A report on a disk may be larger than the memory, so it is read anew each time. */
   content(): Exclude<FileContent, string>;
 }
 

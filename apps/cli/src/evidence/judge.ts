@@ -56,7 +56,7 @@ export async function judgeFile<K extends Kind = Kind>(
   // The verifier refuses a file of another kind, and says which it is.
   if (kinds?.some((kind) => kind === file.kind) ?? true) requireFitting(file, flags);
   if (file.kind === undefined && (flags.serviceCert ?? flags.policy) === undefined) {
-    const why = "this is not a receipt, a proof, an auditor's file or a checkpoint";
+    const why = "this is not a receipt, a proof, a report or a checkpoint";
     const verdict = refusedFor(undefined, new ReceiptError("malformed", why));
     throw new Refusal(`the file is not valid: ${why} (malformed)`, verdict);
   }

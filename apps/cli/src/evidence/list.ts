@@ -1,4 +1,4 @@
-/** Prints the rows of an auditor's file. */
+/** Prints the rows of a report. */
 import { type AuditRow, type VerifyOptions, verify } from "@sealane/verify";
 import { visibleText } from "@sealane/verify/parts";
 import type { Io } from "../io.js";

@@ -7,7 +7,7 @@ import { openEvidence, receiptIn } from "../evidence/evidence-file.js";
 
 const BEHIND = "If this is a backup or a node that is behind, check a newer copy";
 
-/** Reads a receipt, or takes the one on which a proof or an auditor's file rests. */
+/** Reads a receipt, or takes the one on which a proof or a report rests. */
 export async function readKeptFile(path: string): Promise<Uint8Array> {
   return receiptIn(await openEvidence(path, "a receipt or a proof")).catch((cause: unknown) => {
     if (!(cause instanceof ReceiptError)) throw cause;

@@ -1,4 +1,4 @@
-/** Writes an auditor's file that takes its name only after the verifier has accepted all of it. */
+/** Writes a report that takes its name only after the verifier has accepted all of it. */
 
 import { isOwnViewer } from "@sealane/receipt/audit";
 import type { Valid } from "@sealane/verify";
@@ -15,7 +15,7 @@ export async function writeVerifiedFile(
 ): Promise<Valid> {
   let verdict: Valid | undefined;
   await writeNewFile(target, parts, async (draft) => {
-    const file = await openEvidence(draft, "the auditor's file");
+    const file = await openEvidence(draft, "the report");
     ({ verdict } = await checkFile(file, { serviceCert }, { isKnownViewer: isOwnViewer }));
     signal?.throwIfAborted();
   });

@@ -22,7 +22,7 @@ export async function verifyProofFile(io: Io, path: string, flags: JudgeFlags): 
   const file = await openEvidence(path, "a proof");
   if (!isProofOfValues(file)) {
     const advice = "For a receipt, use `sealane verify`";
-    throw new CliError(`"${path}" is neither a proof nor an auditor's file, or it is cut off or damaged. ${advice}`);
+    throw new CliError(`"${path}" is neither a proof nor a report, or it is cut off or damaged. ${advice}`);
   }
   const { verdict, options } = await judgeFile(io, file, flags, KINDS);
   const { result, level } = verdict;

@@ -10,7 +10,7 @@ import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
 import { openPublishedLog, renderWitnessed } from "./quorum.js";
 
-const FOR_PROOFS = "For the proof of a value or an auditor's file, use `sealane verify --policy FILE`";
+const FOR_PROOFS = "For the proof of a value or a report, use `sealane verify --policy FILE`";
 
 export interface ProveFlags {
   readonly serviceCert: string;

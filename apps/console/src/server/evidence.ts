@@ -1,4 +1,4 @@
-/** Gets proofs and auditor's files. The page gets them only after they are verified. */
+/** Gets proofs and reports. The page gets them only after they are verified. */
 import { Proofs, type ReportOptions } from "@sealane/client";
 import type { VerifiedProof } from "@sealane/client/proofs";
 import { nativeSuite } from "@sealane/crypto/native";

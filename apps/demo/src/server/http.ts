@@ -93,7 +93,7 @@ export interface DemoControl {
   /** The receipt of a transaction, as the fragment of a link to the page that checks it. */
   receiptLink(txId: string): Promise<string>;
   proof(key: string, txId: string): Promise<ProofView>;
-  /** The auditor's file with all changes, in parts. */
+  /** The report with all changes, in parts. */
   auditFile(): AsyncGenerator<string, void>;
 }
 

@@ -14,7 +14,7 @@ export async function proofOf(cluster: Cluster, key: string, txId: string): Prom
   return { link: linkTo({ receipt: proof, service: fromBase64(JSON.parse(proof).service) }), serviceCertificate };
 }
 
-/** The auditor's file with all changes until now, in parts. */
+/** The report with all changes until now, in parts. */
 export async function* auditFileOf(cluster: Cluster): AsyncGenerator<string, void> {
   const serviceCertificate = cluster.serviceCertificate ?? "";
   const proofs = new Proofs(cluster.client(cluster.live()), { serviceCertificate });

@@ -44,7 +44,7 @@ export type Stored = { readonly [Name in keyof typeof COLUMNS]: string | null } 
   readonly after: Values | null;
 };
 
-/** An event as an auditor's file has it. One of release 0.3.0 has no layers. */
+/** An event as a report has it. One of release 0.3.0 has no layers. */
 export interface Sealed {
   readonly digest: string;
   readonly layers: readonly string[];

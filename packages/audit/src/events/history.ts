@@ -14,7 +14,7 @@ import { storedAt } from "./stored.js";
 const SEARCH_IDS_MAX = 200_000;
 
 export interface HistoryEvent {
-  /** JSON, as an auditor's file has it. Without content it has only its time, action and table. */
+  /** JSON, as a report has it. Without content it has only its time, action and table. */
   readonly text: string;
   readonly hasContent: boolean;
 }

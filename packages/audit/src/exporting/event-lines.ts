@@ -1,4 +1,4 @@
-/** Writes the line of each event in an auditor's file (docs/spec/audit-log.md §4). */
+/** Writes the line of each event in a report (docs/spec/audit-log.md §4). */
 import { DEPTH, type Notices } from "@sealane/receipt/audit";
 import { type Compared, isBack } from "../checking/compare.js";
 import { RemovedMeanwhile } from "../checking/meanwhile.js";

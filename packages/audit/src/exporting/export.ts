@@ -1,4 +1,4 @@
-/** Writes the auditor's file of a log, of one table or of one row (docs/spec/audit-log.md §4). */
+/** Writes the report of a log, of one table or of one row (docs/spec/audit-log.md §4). */
 
 import { auditFileEnd, auditFilePage, auditFileStart, DEPTH, EVENTS_FORMAT_2, Notices } from "@sealane/receipt/audit";
 import { EVENTS_FORMAT_3, Listing, type Noticed, readNoticed } from "@sealane/verify/internal";

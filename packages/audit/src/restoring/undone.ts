@@ -31,7 +31,7 @@ export interface Undone {
   readonly advice: string;
 }
 
-/** It also keeps the facts of notices that an auditor's file does not need. */
+/** It also keeps the facts of notices that a report does not need. */
 export class Decisions extends Notices {
   readonly facts = new Map<number, Readonly<Record<string, unknown>>>();
   /** If so, `removalsOf` has the other erasures and expiries. */

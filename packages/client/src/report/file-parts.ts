@@ -1,4 +1,4 @@
-/** Joins checked pages into the text of an auditor's file (docs/spec/proofs.md §7). */
+/** Joins checked pages into the text of a report (docs/spec/proofs.md §7). */
 import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
 import { CALLERS_LINE, membersIn } from "@sealane/verify/parts";
 import type { ExportPage, ProvenChange } from "../proofs.js";

@@ -11,7 +11,7 @@ type DetailsRow = { readonly digest: string; readonly salt: string; readonly tex
 
 export interface Reporting {
   /**
-   * Makes the auditor's file of a period, as `sealane proof export` does. It is a web page with
+   * Makes the report of a period, as `sealane proof export` does. It is a web page with
    * each change and its proof. The client checks each page before the stream gets it. After a
    * failure the stream fails, and what it has given so far passes no check. It needs Node.js.
    * @example

@@ -1,4 +1,4 @@
-/** Makes the auditor's file of a period. A program loads this with its first report. */
+/** Makes the report of a period. A program loads this with its first report. */
 
 import { describeExport } from "@sealane/receipt/audit";
 import { isTimeZone, isUnusedPrefix, RECORDS_MAP } from "@sealane/verify/internal";

@@ -1,4 +1,4 @@
-/** Checks a kept proof or auditor's file against a ledger, without a service. */
+/** Checks a kept proof or report against a ledger, without a service. */
 import { nativeSuite } from "@sealane/crypto/native";
 import {
   LedgerError,

@@ -65,7 +65,7 @@ export interface LedgerProof {
 }
 
 export interface LedgerExportPage {
-  /** JSON, for an auditor's file. */
+  /** JSON, for a report. */
   readonly page: string;
   readonly changes: readonly ProvenChange[];
   /** How far the export has come, in ms since 1970. */

@@ -109,7 +109,7 @@ async function take(list: Iterable<File>): Promise<void> {
 async function aboutReport(chunks: AsyncIterable<Uint8Array>): Promise<string> {
   try {
     for await (const _ of readAuditLines(chunks));
-    return "this is an auditor's file. Check it with `sealane verify`";
+    return "this is a report. Check it with `sealane verify`";
   } catch (error) {
     if (error instanceof ReceiptError) return error.message;
     throw error;

@@ -1,5 +1,5 @@
 /**
- * Checks the lines of an auditor's file (docs/spec/proofs.md §7 and §8). They are the pages of an
+ * Checks the lines of a report (docs/spec/proofs.md §7 and §8). They are the pages of an
  * export, or the events of an audit log. The ledger has only the digests of those:
  *
  *     {"format":"sealane/events/2","log":…}

@@ -1,4 +1,4 @@
-/** Gives each line of an auditor's file to its check (docs/spec/proofs.md §7). */
+/** Gives each line of a report to its check (docs/spec/proofs.md §7). */
 import { PROGRAM_SUFFIX } from "@sealane/wire";
 import { DetailsCheck } from "../details/details-check.js";
 import { detailedIn } from "../details/digests.js";

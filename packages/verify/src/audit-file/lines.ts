@@ -1,5 +1,5 @@
 /**
- * The data in an auditor's file. The page in the file and the command both read it with this code.
+ * The data in a report. The page in the file and the command both read it with this code.
  * Each item is one line of ASCII:
  *
  *     …                           the viewer: HTML with its style and its script
@@ -183,7 +183,7 @@ async function readViewer(lines: AsyncIterator<string>): Promise<string> {
     viewer += `${line.value}\n`;
   }
   if (isSavedPage(viewer)) throw savedAgain();
-  throw new ReceiptError("malformed", "this page holds no export. It is cut off, or is not an auditor's file");
+  throw new ReceiptError("malformed", "this page holds no export. It is cut off, or is not a report");
 }
 
 async function hasBrokenLine(lines: AsyncIterator<string>): Promise<boolean> {

@@ -18,7 +18,7 @@ import type { ReceiptStep } from "./facts.js";
  * - `false-proof`: the parts of a proof or an export do not fit together, or one is missing.
  * - `other-record`: the file is valid, but does not prove the given record.
  * - `other-question`: the file is valid, but about another map, key or time than you asked for.
- * - `other-viewer`: the page in an auditor's file is not that of a known release.
+ * - `other-viewer`: the page in a report is not that of a known release.
  * - `below-level`: the file is valid, but a part of it does not reach the level that you demand.
  * - `cannot-check`: the file is of another kind than the caller wants, or than an option is for.
  */

@@ -106,7 +106,7 @@ async function needsOf(file: FileContent, all: readonly Logged[], timeline: Time
     const page = membersIn(line);
     if (page.format === EVENTS_FORMAT_3)
       gathered = { since: Number(page.since), until: Number(page.until), entries: [] };
-    // The proof of a notice of erasure is the only page with a key in an auditor's file.
+    // The proof of a notice of erasure is the only page with a key in a report.
     if (!Array.isArray(page.transactions) || (evidence.kind !== "proof" && "key" in page)) continue;
     const span = spanOf(page);
     // Callers and notices come first. Only the last export of any other file has its changes.

@@ -14,7 +14,7 @@ import { pathIn, pathText } from "./page-paths.js";
 import { type LogSource, TileReader } from "./tiles.js";
 
 /**
- * Yields the new text of a proof or an auditor's file, and holds only one page at a time.
+ * Yields the new text of a proof or a report, and holds only one page at a time.
  * @param note - The checkpoint with its cosignatures.
  * @param stamps - From `timestampsFor`. With one, the checkpoint may end before the file does.
  * @throws {WitnessError} `not-published`, `bad-tile`, `malformed`.
@@ -78,7 +78,7 @@ async function* seqnosOf(file: FileContent): AsyncGenerator<readonly number[], v
 export async function pagedEvidence(file: FileContent): Promise<Extract<Evidence, { kind: "proof" | "audit-file" }>> {
   const evidence = await evidenceIn(file);
   if (evidence?.kind === "proof" || evidence?.kind === "audit-file") return evidence;
-  throw malformed("it is neither a proof nor an auditor's file");
+  throw malformed("it is neither a proof nor a report");
 }
 
 /** @returns The seqnos of the leaves of a page, ascending. Undefined for any other line. */

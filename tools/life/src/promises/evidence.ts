@@ -1,4 +1,4 @@
-/** Gets proofs and auditors' files from a node, and says what the model expects them to show. */
+/** Gets proofs and reports from a node, and says what the model expects them to show. */
 import { deepStrictEqual } from "node:assert";
 import { Proofs, type RecordsClient } from "@sealane/client";
 import type { ProvenChange, ReceiptCrypto } from "@sealane/verify";
@@ -12,7 +12,7 @@ export interface Period {
 }
 
 export interface Exported {
-  /** An auditor's file. Its page is empty, because no browser opens it. */
+  /** A report. Its page is empty, because no browser opens it. */
   readonly file: string;
   readonly lastPage: string;
   readonly changes: readonly ProvenChange[];

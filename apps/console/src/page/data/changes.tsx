@@ -1,4 +1,4 @@
-/** Who changed what in a map, and when. The same filters make an auditor's file. */
+/** Who changed what in a map, and when. The same filters make a report. */
 import { useMemo, useState } from "preact/hooks";
 import { whole } from "../../ui/format.js";
 import type { Key } from "../../views.js";
@@ -29,7 +29,7 @@ export function Changes({ map, onOpen, onMove }: Props) {
     const hasCaller = filters.caller !== undefined;
     setRefusal(
       hasCaller
-        ? "An auditor's file proves that nothing is missing, so it has all callers. Empty the field Caller."
+        ? "A report proves that nothing is missing, so it has all callers. Empty the field Caller."
         : undefined,
     );
     if (!hasCaller) audit.save({ ...filters, map });
@@ -54,7 +54,7 @@ export function Changes({ map, onOpen, onMove }: Props) {
             aria-disabled={audit.isBusy}
             onClick={(event) => exportAll(event.currentTarget.form)}
           >
-            {audit.isBusy ? "Verifying…" : "Get an auditor's file"}
+            {audit.isBusy ? "Verifying…" : "Get a report"}
           </button>
         </div>
       </Filters>

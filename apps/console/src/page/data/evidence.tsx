@@ -1,4 +1,4 @@
-/** Saves a proof or an auditor's file, and says what it shows. */
+/** Saves a proof or a report, and says what it shows. */
 import type { Answers, Download, Evidence, Fields } from "../../views.js";
 import { type Loaded, useAction } from "../ask.js";
 import { Problem } from "../parts.js";
@@ -69,7 +69,7 @@ function Tag({ isWhole, level }: Answers["kept"]) {
 
 export function download({ fileName, content }: Download): void {
   const link = document.createElement("a");
-  // With its real type, an auditor's file could run as a part of this site.
+  // With its real type, a report could run as a part of this site.
   link.href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
   link.download = fileName;
   link.click();

@@ -1,4 +1,4 @@
-/** Checks a proof or an auditor's file that somebody has kept, also one of a former key. */
+/** Checks a proof or a report that somebody has kept, also one of a former key. */
 import { useState } from "preact/hooks";
 import { useAction } from "../ask.js";
 import { Field } from "../parts.js";
@@ -23,7 +23,7 @@ export function KeptFile() {
   return (
     <details>
       <summary class="caption">Check a kept file</summary>
-      <Field label={isBusy ? "Verifying…" : "A proof or an auditor's file of any age"}>
+      <Field label={isBusy ? "Verifying…" : "A proof or a report of any age"}>
         <input type="file" disabled={isBusy} onChange={(event) => check(event.currentTarget.files?.[0])} />
       </Field>
       <EvidenceView of={problem === undefined ? loaded : { problem }} />

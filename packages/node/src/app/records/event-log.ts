@@ -54,7 +54,7 @@ export interface FoundEvent extends Pick<NewEvent, "caller" | "timeMs"> {
 export interface EventQuestion {
   /** From `logPrefix`. */
   readonly prefix: string;
-  /** It finds both forms of this name, with and without the mark of a program's word. */
+  /** It finds both forms of this name, with and without the mark of an unverified caller. */
   readonly caller: string | undefined;
   /** With a tag, the events of all callers are found. */
   readonly tag: string | undefined;

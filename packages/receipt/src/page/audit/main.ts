@@ -1,4 +1,4 @@
-/** The script of the auditor's file. It checks the data that follows it, and shows the result. */
+/** The script of the report. It checks the data that follows it, and shows the result. */
 import { DATA_START, linesOf, readFirstLine, visibleText } from "@sealane/verify/parts";
 import { errorMessage, utf8 } from "@sealane/wire";
 import { create } from "../../create.js";
