@@ -17,8 +17,8 @@ export const KINDS = ["security", "contradiction", "internal"] as const;
 /** The places of allowed breaks, by kind. Each one covers exactly that place, in one release. */
 export type Exceptions = Partial<Record<(typeof KINDS)[number], readonly string[]>>;
 
-const FOLDER = fileURLToPath(new URL("..", import.meta.url));
-export const REPOSITORY = path.resolve(FOLDER, "../..");
+const FOLDER = fileURLToPath(new URL("../testdata", import.meta.url));
+export const REPOSITORY = path.resolve(FOLDER, "../../..");
 
 /** Today's code. A test that runs these sources loads the other packages' sources too. */
 export const TODAY: Checkout = { root: REPOSITORY, modules: import.meta.url.endsWith(".ts") ? "src" : "dist" };

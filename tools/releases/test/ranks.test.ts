@@ -7,7 +7,7 @@ import { REPOSITORY } from "../src/release.js";
 test("each entry point has one rank, and each rank belongs to an entry point", () => {
   expect(Object.keys(RANKS)).toEqual(["core", "building block", "internal"]);
   const names = entryPoints(REPOSITORY).map(({ name }) => name);
-  expect(Object.values(RANKS).flat().sort(), "Mend tools/releases/ranks.json").toEqual(names.sort());
+  expect(Object.values(RANKS).flat().sort(), "Fix tools/releases/ranks.json").toEqual(names.sort());
 });
 
 test("the core has at most twelve entry points", () => {

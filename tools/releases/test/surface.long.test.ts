@@ -56,7 +56,7 @@ describe.each([...breaksByVersion])("%s", (version, breaks) => {
 
   test("every exception is still needed", () => {
     const stale = allowed.filter((place) => !breaks.some((each) => each.place === place));
-    expect(stale, `Remove these from tools/releases/${version}/exceptions.json`).toEqual([]);
+    expect(stale, `Remove these from tools/releases/testdata/${version}/exceptions.json`).toEqual([]);
   });
 
   test("docs/upgrading.md names every exception, in a row with its kind", () => {
