@@ -1896,7 +1896,7 @@ class Index:
 
 
 class IndexPart(Export):
-    """An export that must answer one question. With a prefix, it is the history of that key."""
+    """An export that must answer one query. With a prefix, it is the history of that key."""
 
     def __init__(self, trust, checkpoint, question):
         super().__init__(trust, checkpoint)
@@ -2231,7 +2231,7 @@ def check_question(facts, asked):
         if name == "table" and hasattr(facts, "table"):
             is_answer = full_name(facts.table) == full_name(wanted)
         if isinstance(wanted, list):
-            need(hasattr(facts, "row_key"), "the file answers another question: it is not about one row of a table")
+            need(hasattr(facts, "row_key"), "the file answers another query: it is not about one row of a table")
             is_answer = facts.row_key == [each.decode() for each in wanted]
         if name == "at" and facts.kind == "proof" and facts.at is None and isinstance(wanted, int):
             # An absent key may have existed earlier under another codec.
@@ -2246,8 +2246,8 @@ def check_question(facts, asked):
                  f'{{"hex":"{wanted.hex()}"}}')
         elif name == "key" and hasattr(facts, "key"):
             need(is_answer or facts.key, "no event in it shows a key, so nothing says which row it is about")
-            need(is_answer, f"the file answers another question: the key of its row is '{facts.key.decode()}'")
-        need(is_answer, f"the file answers another question: its {name} is not the one that you gave")
+            need(is_answer, f"the file answers another query: the key of its row is '{facts.key.decode()}'")
+        need(is_answer, f"the file answers another query: its {name} is not the one that you gave")
 
 
 def recovery_name(recovery):
@@ -2599,7 +2599,7 @@ def typed_key(given):
 def check_key(values):
     """Only records have a rule for their keys. In hex, a key has twice its length."""
     key, is_record = values.get("key"), values.get("map", "records") == "records" and "table" not in values
-    need("table" in values or not isinstance(key, list), "it is given twice. One file answers one question")
+    need("table" in values or not isinstance(key, list), "it is given twice. One file answers one query")
     need(key != b"", "the key is empty")
     if key and is_record and not key.startswith(b'{"hex":'):
         typed_key(key.decode())
@@ -2657,7 +2657,7 @@ def parse_options(arguments):
         try:
             need(given is not None, "its value is missing")
             is_twice = name in values and name != "key" and name in (*QUESTION, "level", "policy")
-            need(not is_twice, "it is given twice. One file answers one question")
+            need(not is_twice, "it is given twice. One file answers one query")
             values[name] = values[name] + parse(given) if isinstance(values.get(name), list) else parse(given)
         except (Refused, ValueError) as error:
             parser.error(f"{flag}: {error}")

@@ -3,7 +3,7 @@
  * release, so these forms may change. Times are in ms since 1970.
  */
 
-/** The body of every question. */
+/** The body of every query. */
 export type Fields = Readonly<Record<string, string | undefined>>;
 
 /** A problem is a sentence that says what to do. Its status is 200 too, so browsers log nothing. */
@@ -43,7 +43,7 @@ export interface Answers {
 
 export interface Page<T> {
   readonly items: readonly T[];
-  /** The field `next` of the question for the following page. */
+  /** The field `next` of the query for the following page. */
   readonly next: string | null;
 }
 

@@ -6,7 +6,7 @@ import { keyDifference } from "./keys/asked-key.js";
 import { RECORDS_MAP } from "./keys/key-codec.js";
 import { type Reading, readingOf } from "./keys/reading.js";
 import { rowValues, typedRowKey } from "./keys/row-key.js";
-import { type Finding, KIND_NAMES } from "./kinds.js";
+import { type Finding, kindName } from "./kinds.js";
 import { shownBytes } from "./proof/bytes.js";
 import type { ProofFacts } from "./proof/facts.js";
 import { ReceiptError } from "./receipt/errors.js";
@@ -86,7 +86,7 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
     const what = ASKED_NAMES[name];
     const has =
       found === undefined
-        ? `this is ${KIND_NAMES[finding.kind]} without any ${what}`
+        ? `this is ${kindName(finding.kind)} without any ${what}`
         : `its ${what} is ${shown(found)}`;
     const how =
       name === "table" && found !== undefined

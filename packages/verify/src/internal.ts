@@ -26,7 +26,7 @@ export { keyDifference } from "./keys/asked-key.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";
 export { doubtOf, firstCodecOf, readingOf, type ShownChange } from "./keys/reading.js";
 export { type KeyPart, namedBytes, typedBytes, typedText } from "./keys/typed-key.js";
-export { mishapOf } from "./kinds.js";
+export { kindName, mishapOf } from "./kinds.js";
 export { unansweredOf } from "./level.js";
 export { EXPORT_FORMAT_4, formatWithCodecs, STATE_FORMAT_3 } from "./proof/document.js";
 export { isBroken, looksLikeEvent } from "./proof/numbering.js";

@@ -22,7 +22,7 @@ const CHECKPOINT = /^.+(\r\n?|\n)\d+[ \t]*(\r\n?|\n)[\w+/]{43}=[ \t]*[\r\n]/;
 /** It includes the blanks before it. The look back keeps a long run of blanks from costing more. */
 const LINE_END = /(?<![ \t])[ \t]*(?:\r\n?|\n)/g;
 
-/** What a message calls each kind. */
+/** The released names of the kinds. Their texts are part of the type, so they stay. */
 export const KIND_NAMES = {
   receipt: "a receipt",
   "consistency-receipt": "a consistency receipt",
@@ -34,6 +34,11 @@ export const KIND_NAMES = {
 } as const;
 
 export type Kind = keyof typeof KIND_NAMES;
+
+/** What a message calls a kind. */
+export function kindName(kind: Kind): string {
+  return kind === "audit-file" ? "a report" : KIND_NAMES[kind];
+}
 
 /** Give a report in chunks, because it may be larger than the memory. */
 export type FileContent = Uint8Array | string | AsyncIterable<Uint8Array>;

@@ -1,7 +1,7 @@
 /** Makes sure that neither a typo nor the kind of a file lets a demand go unchecked. */
 import { fieldsOf } from "@sealane/wire";
 import { isRecoveryName } from "@sealane/wire/internal";
-import { KIND_NAMES, type Kind } from "./kinds.js";
+import { KIND_NAMES, type Kind, kindName } from "./kinds.js";
 import { LEVELS } from "./level.js";
 import { ReceiptError } from "./receipt/errors.js";
 import type { VerifyOptions } from "./verdict.js";
@@ -64,8 +64,8 @@ export function requireValid(options: VerifyOptions): void {
 /** @throws {ReceiptError} `cannot-check`. */
 export function requireFit(kind: Kind, options: VerifyOptions): void {
   const { kinds = [kind] } = options;
-  const what = `this is ${KIND_NAMES[kind]}`;
-  if (!kinds.includes(kind)) throw cannotCheck(`${what}, not ${kinds.map((each) => KIND_NAMES[each]).join(" or ")}`);
+  const what = `this is ${kindName(kind)}`;
+  if (!kinds.includes(kind)) throw cannotCheck(`${what}, not ${kinds.map(kindName).join(" or ")}`);
   for (const [name, [, , fitting = [kind]]] of Object.entries(RULES)) {
     if (fieldsOf(options)[name] !== undefined && !fitting.includes(kind))
       throw cannotCheck(`${what}, which cannot be checked with the option "${name}"`);

@@ -23,7 +23,10 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
    * may have several, such as those from before and after a restore. `facts.serviceId` names one.
    */
   readonly serviceCertificate?: string | Uint8Array | undefined;
-  /** The kinds of file that you expect. Default: all. */
+  /**
+   * The kinds of file that you expect, which also gives `facts` its type. Default: all. Any genuine
+   * file of the service passes then, even a consistency receipt that anybody can get.
+   */
   readonly kinds?: readonly K[] | undefined;
   /** Demands that the file is about exactly this. */
   readonly asked?: Asked | undefined;
@@ -37,13 +40,22 @@ export interface VerifyOptions<K extends Kind = Kind> extends KeyHistory {
    * the title still names them.
    */
   readonly acceptedRecoveries?: readonly string[] | undefined;
-  /** Demands a known page in a report, as by `isOwnViewer` of `@sealane/receipt`. */
+  /**
+   * Demands a known page in a report. Give `isOwnViewer` of `@sealane/receipt/audit`. Nothing signs
+   * that page, so without this option the verdict covers only the data.
+   */
   readonly isKnownViewer?: ((viewer: string) => boolean) | undefined;
-  /** Demands the level `witnessed`. A file without a checkpoint needs the published `log` too. */
+  /**
+   * Demands the level `witnessed`. `parsePolicy` reads the text of a policy. A file without a
+   * checkpoint needs the published `log` too, from `openLogSource` of `@sealane/operate/store`.
+   */
   readonly witnesses?: (QuorumOptions & { readonly log?: LogSource | undefined }) | undefined;
   /** Demands a time stamp of RFC 3161 for each change that a proof or a report shows. */
   readonly timestamps?: TimestampOptions | undefined;
-  /** Answers the file's question again. It confirms or refutes what the root does not show. */
+  /**
+   * Repeats the file's query at a service or a ledger, to confirm or refute that nothing is
+   * missing. `Proofs.confirm` and `confirmWithLedger` give you one.
+   */
   readonly reference?: Reference | undefined;
   /** Demands that the application attached these claims to the transaction of a receipt. */
   readonly claims?: Uint8Array | undefined;
@@ -72,7 +84,10 @@ export type Valid<K extends Kind = Kind> = Extract<Finding, { readonly kind: K }
   Omit<Description, "isWhole" | "level"> & {
     /** Whom you still have to trust for the weakest part of the file. */
     readonly level: Level;
-    /** A `limited` file leaves something open, such as a former key's word. A part says what. */
+    /**
+     * A `limited` file leaves something open, and a part with `isLimit` says what. A `proven` file
+     * may be only `asserted`, so look at `level` too.
+     */
     readonly result: "proven" | "limited";
     /** What the witnesses have signed, if you demanded them. */
     readonly witnessed: WitnessedCheckpoint | undefined;

@@ -44,8 +44,10 @@ const WITNESSES_UNCHECKED = limit("The file has signatures of witnesses. They co
 /**
  * Checks a receipt, a consistency receipt, a proof, a report, a witness proof or a
  * checkpoint. It needs no node and no clock. A false file gives a verdict, and never an exception.
- * @param file - As it was saved: text or bytes, in UTF-8 or UTF-16.
- * @throws {TypeError} for a mistake in the call, and what your own functions and streams throw.
+ * @param file - As it was saved: text or bytes, in UTF-8 or UTF-16. A report can be larger than
+ *   the memory, so it may also be a stream of bytes.
+ * @throws {TypeError} for a mistake in the call, such as an unknown option, and what your own
+ * functions and streams throw.
  * @example
  * const verdict = await verify(await readFile("proof.json"), { serviceCertificate });
  * if (verdict.result !== "proven") throw new Error(verdict.title);

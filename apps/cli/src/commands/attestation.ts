@@ -59,7 +59,8 @@ export function addAttestation(program: Command, io: Io): void {
   const disallow = addCommand(group, "disallow", {
     summary: "vote to withdraw a value",
     description:
-      "Vote to withdraw what was allowed, or to refuse nodes without one of AMD's remedies. Nodes that take part already stay until they stop.",
+      "Vote to withdraw what was allowed, or to refuse nodes without one of AMD's remedies. Nodes that take part already stay until they stop. " +
+      "--preview names the nodes that could not return.",
     example: `attestation disallow measurement 5f…a0 ${EXAMPLE_FLAGS}`,
   });
   addRule(io, disallow, "disallow");
@@ -68,7 +69,8 @@ export function addAttestation(program: Command, io: Io): void {
     summary: "give your share to a node that recovers the service",
     description:
       "Give your share of the ledger secrets to a node that `sealane recover` or `sealane restore` has started. The command first checks " +
-      "the node's quote against your own values, and shows the ledger's last transaction, rules and members. The share goes only to the key in that quote.",
+      "the node's quote against your own values, and shows the ledger's last transaction, rules and members. The share goes only to the key in that quote. " +
+      "Without --root and --contains, the command warns, and accepts any ledger of that service, however old.",
     example:
       "attestation give-share --url https://10.0.0.1:8001 --attested policy.json \\\n" +
       "      --service-cert service.pem --member-key alice.pem --encryption-key alice.enc.pem",

@@ -11,6 +11,17 @@ import { serviceCertOption } from "./service-options.js";
 export const AGE_S_MAX = 3_650 * 86_400;
 const PUBLISH_EXAMPLE = "checkpoint publish ./log --ledger ./node0 --state-dir ./publisher --origin example.com/deeds";
 
+/** The rules are in docs/spec/witnesses.md §5 and §11. */
+const PUBLISH_DESCRIPTION = [
+  "Write a log with one hash for each committed entry, sign its checkpoint, and have witnesses cosign it. Later " +
+    "runs add what is new. The node may run meanwhile, and never waits for this. The files show no keys or " +
+    "values, so the place may be public. Never keep a ledger or a backup below it.",
+  "The exit code is 1 if a witness refuses, the quorum is missed, or a time-stamp authority fails. With " +
+    "--every, the command warns and continues.",
+  "Requests follow HTTPS_PROXY, HTTP_PROXY, NO_PROXY and NODE_EXTRA_CA_CERTS. Those to localhost, 127.0.0.1 and " +
+    "[::1] never use a proxy.",
+].join("\n\n");
+
 export function addCheckpoint(program: Command, io: Io): void {
   const checkpoint = addCommand(program, "checkpoint", {
     summary: "have witnesses sign the ledger's history, and prove it",
@@ -22,9 +33,7 @@ export function addCheckpoint(program: Command, io: Io): void {
 
   const publish = addCommand(checkpoint, "publish", {
     summary: "publish a checkpoint, and ask the witnesses",
-    description:
-      "Write a log with one hash for each committed entry, sign its checkpoint, and have witnesses cosign it. Later runs add what is " +
-      "new. The node may run meanwhile, and never waits for this. The files show no keys or values.",
+    description: PUBLISH_DESCRIPTION,
     example: PUBLISH_EXAMPLE,
   });
   publish
@@ -32,7 +41,7 @@ export function addCheckpoint(program: Command, io: Io): void {
     .requiredOption("--ledger <place>", "the directory of a node, or a backup")
     .requiredOption("--state-dir <dir>", "where it keeps the log's private key and what it has signed")
     .option("--origin <name>", "the first time: the log's name for ever, such as example.com/deeds")
-    .option("--former-log <place>", "once after a restore: the log before it, whose time stamps this one takes")
+    .option("--former-log <place>", "once after a restore: the log before it, whose time stamps this one takes; after several restores, run it once with each")
     .option("--policy <file>", "the witnesses to ask, with their addresses (default: none)")
     .option(
       "--timestamp <url>",
@@ -57,9 +66,9 @@ export function addCheckpoint(program: Command, io: Io): void {
     .action(onDemand(io, async () => (await import("../witness/publish.js")).publish));
 
   addCommand(checkpoint, "prove", {
-    summary: "add the witnesses' word to a receipt",
+    summary: "prove that witnesses have seen a receipt's transaction",
     description:
-      "Print a proof that the newest checkpoint contains the transaction of a receipt. The proof includes the receipt.",
+      "Print an inclusion proof, which shows that the newest checkpoint contains the transaction of a receipt. The proof includes the receipt.",
     example: "checkpoint prove ./log receipt.json --service-cert service.pem > receipt.tlog-proof",
   })
     .argument("<place>", "the published files: a directory, s3://BUCKET/PREFIX, or an http or https address")

@@ -18,7 +18,9 @@ import { addUserOptions, serviceCertOption } from "./service-options.js";
 import { addSubject, atOption, endpointPath, mapOption, subjectOf } from "./subject.js";
 import { addCheckOptions, checkFlagsOf } from "./verify.js";
 
-const FORCE = "replace the file of --out if it exists";
+const FORCE = "replace the file of --out if it exists, once the new one has passed its checks";
+const LIMITS =
+  "If the proof has a limit, the command only warns. With --record, --callers or --policy, it exits with 1.";
 const example = (...lines: readonly string[]) => lines.map((line) => `proof ${line} --service-cert service.pem`);
 const verifying = (line: string): string => `verify ${line} --service-cert service.pem`;
 
@@ -32,8 +34,7 @@ export function addProof(program: Command, io: Io): void {
 
   const get = addCommand(proof, "get", {
     summary: "get the proof of a value",
-    description:
-      "Get and check the proof of what a key said, who wrote it and when. It shows no other key. Prints one line of JSON.",
+    description: `Get and check the proof of what a key said, who wrote it and when. It shows no other key. Prints one line of JSON. ${LIMITS}`,
     example: example(
       "get ship-1 --at 2025-12-31 --out proof.json",
       "get ship-1 --ledger ./backup --secrets secrets.json",
@@ -54,10 +55,10 @@ export function addProof(program: Command, io: Io): void {
   );
 
   const exported = addCommand(proof, "export", {
-    summary: "write all changes of a period to one file for an auditor",
+    summary: "write a report of all changes in a period",
     description:
       "Write all changes of a period, with their proofs, to one file. It opens in a browser without a network, and checks itself. " +
-      "A date means that whole day in UTC. A time needs its zone.",
+      "A date means that whole day in UTC, unless it has a zone, as in 2025-12-31+09:00. A time needs its zone.",
     example: example("export --from 2025-01-01 --to 2025-12-31 --out audit.html"),
   })
     .requiredOption("--from <time>", "the first day, such as 2025-01-01, or the time at which the period begins", since)
@@ -77,7 +78,7 @@ export function addProof(program: Command, io: Io): void {
   });
 
   const state = addCommand(proof, "state", {
-    summary: "write all values at a date to one file for an auditor",
+    summary: "write a report of all values at a date",
     description:
       "Write all values at a date, with their proofs, to one file. The service records in its ledger that none is missing. " +
       "The file opens in a browser without a network, and checks itself.",
@@ -106,9 +107,9 @@ export function addProof(program: Command, io: Io): void {
 
   const file = addCommand(proof, "file", {
     summary: "record the digest of a file, and get its proof",
-    description:
-      "Write the salted digest of a file of any size to a record, and save its proof. Only that proof has the salt, so keep it with " +
-      "the file. If the command fails, run it again.",
+    description: 
+      "Write the salted digest (HMAC-SHA-256) of a file of any size to a record, and save its proof. Only that proof has the salt, " +
+      `so keep it with the file. If the command fails, run it again. ${LIMITS}`,
     example: [...example("file contract.pdf"), verifying("contract.pdf.proof.json --file contract.pdf")],
   })
     .argument("<file>", "the file; it stays on this machine")

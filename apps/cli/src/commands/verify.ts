@@ -21,12 +21,27 @@ import { atOption, endpointPath } from "./subject.js";
 const DEMANDS: readonly Level[] = ["asserted", "recorded", "witnessed"];
 const QUESTION = ["--key", "--map", "--prefix", "--log", "--table", "--from", "--to", "--at"];
 
+/** The help is the only place that explains how the flags work together. */
+const DESCRIPTION = [
+  "Check a file, and print what it shows and whom you still have to trust. The exit code is 0, and \"ok\" in " +
+    "--json is true, only if every part of the file is proven and meets all your demands. A genuine file with a " +
+    "limit exits with 1. The level \"asserted\" passes unless you give --level or --policy.",
+  "A genuine file may be about another key or time, so say what you asked for. Once you do, a file for a prefix " +
+    "needs --prefix, a file for one table needs --table, and a file for one row needs --table and --key. A time " +
+    "that you leave out is not checked, so give both --from and --to, or --at. A date means that whole day in " +
+    "UTC. A time needs its zone. These flags count only on the command line.",
+  "Type the key itself, without the quotes and escapes that the output adds. If a migration has changed the " +
+    "codec of the keys, ask for the times before and after it, or for the whole map. For a codec of your own, " +
+    "give the stored bytes, as in --key '{\"hex\":\"3037\"}'.",
+  "With --with, a node or a ledger also confirms that nothing is missing. A node with users needs the " +
+    "credentials of a user who may get that proof, and a ledger needs --secrets. A consistency receipt confirms " +
+    "only the changes that the file shows.",
+].join("\n\n");
+
 export function addVerify(program: Command, io: Io): void {
   const command = addCommand(program, "verify", {
     summary: "say what a proof, a receipt, a report or a checkpoint proves",
-    description:
-      "Check a file, and print what it shows and whom you still have to trust. The exit code is 0 only if every part of it is " +
-      "proven, and if it meets all your demands. A date means that whole day in UTC. A time needs its zone.",
+    description: DESCRIPTION,
     example: [
       "verify proof.json --key ship-1 --service-cert service.pem",
       "verify audit.html --from 2025-01-01 --to 2025-12-31 --policy policy.txt --service-cert service.pem",
@@ -41,7 +56,7 @@ export function addVerify(program: Command, io: Io): void {
     .addOption(new Option("--level <level>", "demand at least this level").choices(DEMANDS))
     .option(
       "--key <key>",
-      "demand that the proof is about this key, written as `sealane list` shows it; with --table, repeat it for each column",
+      "demand that the proof is about this key, written as `sealane list` shows it; with --table, repeat it for each column, or write acme,17",
     )
     .option("--map <name>", "demand that the file is about this map; an empty answer needs it, except for records")
     .option(
@@ -49,7 +64,7 @@ export function addVerify(program: Command, io: Io): void {
       "demand that the file has the keys that begin with this text, or with these parts of a tuple",
     )
     .option("--log <name>", "demand that the file is about this audit log")
-    .option("--table <name>", "demand that the file is about this table of the log, and with --key about one row")
+    .option("--table <name>", "demand that the file is about this table of the log, and with --key about one row; capitals count, and any schema but public must be named")
     .option("--from <time>", "demand that the period begins with this day, or at this time", since)
     .option("--to <time>", "demand that the period ends with this day, or before this time", until)
     .addOption(atOption("demand that the file is about this moment"))
@@ -94,11 +109,11 @@ export function addCheckOptions(command: Command): Command {
     .option("--policy <file>", "demand that a quorum of these witnesses has signed every part of the file")
     .option(
       "--checkpoints <place>",
-      "with --policy: the published log or its web address, if the file has no checkpoint",
+      "with --policy: the published log or its web address, if the file has no checkpoint; this reads the whole log",
     )
     .option(
       "--max-age <duration>",
-      "with --policy: the quorum must have signed within this time",
+      "with --policy: the quorum must have signed within this time; the proof of a current value must be as recent",
       duration(1, AGE_S_MAX, "s"),
     )
     .option(
@@ -112,7 +127,7 @@ export function addCheckOptions(command: Command): Command {
     )
     .option(
       "--timestamp-pause <duration>",
-      "with --timestamp-ca: the longest pause between time stamps that passes (default: any)",
+      "with --timestamp-ca: the longest pause between time stamps that passes; a proof then needs --record (default: any)",
       duration(1, AGE_S_MAX, "s"),
     )
     .option("--json", "print the result as one JSON line, and one more for each row with --list");
@@ -139,7 +154,7 @@ export function checkFlagsOf(command: Command): JudgeFlags {
 }
 
 function givenTwice(flag: string): Error {
-  return usageError(`${flag} is given twice. One file answers one question`);
+  return usageError(`${flag} is given twice. One file answers one query`);
 }
 
 /** Only typed flags count. A forgotten `SEALANE_PREFIX` must not let a part pass for the whole. */

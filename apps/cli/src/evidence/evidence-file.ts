@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { anchoredPart, type FileContent, type Kind, ReceiptError } from "@sealane/verify";
-import { mishapOf, refusedFor } from "@sealane/verify/internal";
-import { anchorOf, HEAD_BYTES, identify, isAuditFile, KIND_NAMES, PROOF_BYTES_MAX } from "@sealane/verify/parts";
+import { kindName, mishapOf, refusedFor } from "@sealane/verify/internal";
+import { anchorOf, HEAD_BYTES, identify, isAuditFile, PROOF_BYTES_MAX } from "@sealane/verify/parts";
 import { utf8 } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
 import { readInput } from "../inputs.js";
@@ -52,7 +52,7 @@ export function isProofOfValues({ kind }: EvidenceFile): boolean {
 export async function openReceipt(path: string, instead = "Use `sealane verify`"): Promise<EvidenceFile> {
   const file = await openEvidence(path, "a receipt");
   if (file.kind === undefined || !isProofOfValues(file)) return file;
-  throw new CliError(`"${path}" is ${KIND_NAMES[file.kind]}, not a receipt. ${instead}`);
+  throw new CliError(`"${path}" is ${kindName(file.kind)}, not a receipt. ${instead}`);
 }
 
 /** A receipt itself, or the one for the root on which a proof rests. @throws {ReceiptError} */

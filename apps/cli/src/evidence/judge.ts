@@ -1,8 +1,7 @@
 /** Turns the flags of a command into demands on a file. Every command that verifies calls this. */
 import { isOwnViewer } from "@sealane/receipt/audit";
 import { type Kind, type Level, ReceiptError, type VerifyOptions } from "@sealane/verify";
-import { refusedFor } from "@sealane/verify/internal";
-import { KIND_NAMES } from "@sealane/verify/parts";
+import { kindName, refusedFor } from "@sealane/verify/internal";
 import { CliError, usageError } from "../cli-error.js";
 import { readClaims, readInput } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -99,7 +98,7 @@ async function timestampsOf({
 
 function requireFitting({ path, kind, isSalted }: EvidenceFile, flags: JudgeFlags): void {
   if (kind === undefined) return;
-  const what = `"${path}" is ${KIND_NAMES[kind]}`;
+  const what = `"${path}" is ${kindName(kind)}`;
   const [misfit] = FITTING.find(([flag, kinds]) => flags[flag] !== undefined && !kinds.includes(kind)) ?? [];
   if (misfit !== undefined) throw usageError(`${what}, and --${misfit} is not for such a file`);
   if (flags.timestampCa !== undefined && kind !== "proof" && kind !== "audit-file")

@@ -20,7 +20,7 @@ const FILE = "a consistency receipt or a chain of identities";
 
 export interface WithFlags extends Omit<ServiceOptions, "url"> {
   readonly with: string;
-  /** These let a ledger or a node answer the question of a proof again. */
+  /** These let a ledger or a node repeat the query of a proof. */
   readonly secrets?: string | undefined;
   readonly endpoint?: string | undefined;
   /** The address in `--with`, if that names a node. */

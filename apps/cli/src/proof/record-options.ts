@@ -44,8 +44,8 @@ export interface RecordFlags {
 /** Nothing signs the title and the issuer, and the report says so. */
 export function addReportOptions(command: Command): Command {
   return command
-    .option("--title <text>", "the title of the report", reportText)
-    .option("--issuer <name>", "the organisation that issues the report", reportText)
+    .option("--title <text>", "the title of the report, which is not signed", reportText)
+    .option("--issuer <name>", "the organisation that issues the report, which is not signed", reportText)
     .option(
       "--time-zone <name>",
       "the zone in which the page shows times, such as Europe/Berlin; it moves no date",
@@ -69,7 +69,7 @@ export function addRecordOptions(
 ): Command {
   return command
     .option("--record", record)
-    .option("--callers", "add the roles and credentials that each caller had at the time of the change")
+    .option("--callers", "add the roles and credentials that each caller had at the time of the change; a file with a prefix gets none")
     .option("--policy <file>", "record, wait for a quorum of these witnesses, and put their signatures into the file")
     .option("--checkpoints <place>", CHECKPOINTS)
     .addOption(

@@ -1,4 +1,4 @@
-/** Tells the maker of a true file that it may not answer the question that was meant. */
+/** Tells the maker of a true file that it may not answer the query that was meant. */
 import { spellingAdvice } from "@sealane/client/internal";
 import { isUnusedPrefix, keyDifference, RECORDS_MAP, readingOf } from "@sealane/verify/internal";
 import { type AuditFacts, type ProofFacts, type StateFacts, visibleText } from "@sealane/verify/parts";

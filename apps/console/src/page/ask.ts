@@ -92,7 +92,7 @@ export function usePages<Name extends PagedName>(name: Name, fields: Fields): Pa
   return paged;
 }
 
-/** For a question that a button asks. A second press does nothing while the first one runs. */
+/** For a query that a button asks. A second press does nothing while the first one runs. */
 export function useAction<Name extends keyof Answers>(name: Name) {
   const [state, setState] = useState<Loaded<Answers[Name]> & { readonly isBusy?: boolean }>({});
   const [stop] = useState(() => new AbortController());

@@ -10,12 +10,12 @@ import { bestOf, healthOf } from "./health.js";
 import type { Link } from "./link.js";
 import { asSentence, isRefusal, problemOf } from "./problems.js";
 
-/** A node answers these questions from its memory, or after one round of messages. */
+/** A node answers these queries from its memory, or after one round of messages. */
 const SOON = { timeoutMs: 2_000 };
 
 export class HealthCheck {
   readonly #link: Link;
-  /** A primary of an earlier release does not say who is late. */
+  /** A primary of an earlier release does not say who is lagging. */
   readonly #lags = new LagWatch();
   /** All pages that ask meanwhile get this answer. */
   #running: Promise<views.Health> | undefined;

@@ -154,7 +154,7 @@ function verdictOf(
   }
   const running = up + count("unknown");
   const spare = Math.max(0, running - lateCount - needed);
-  const but = lateCount === 0 ? "" : `, but ${lateCount} ${lateCount === 1 ? "is" : "are"} late`;
+  const but = lateCount === 0 ? "" : `, but ${lateCount} ${lateCount === 1 ? "is" : "are"} lagging`;
   const margin =
     spare === 0 ? "If one more fails, writes wait." : `${spare === 1 ? "One" : spare} may fail, and writes continue.`;
   const detail =

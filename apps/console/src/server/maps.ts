@@ -130,7 +130,7 @@ export function listChanges(client: Client, question: Question): Promise<views.P
   });
 }
 
-/** The path of the map that a question names. */
+/** The path of the map that a query names. */
 export function mapPath({ fields: { map } }: Question): string {
   if (!map) throw new ConsoleError("bad-question", "the name of the map is missing");
   return `/node/maps/${encodeURIComponent(map)}`;

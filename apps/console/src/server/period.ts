@@ -1,4 +1,4 @@
-/** Reads the period of a question. */
+/** Reads the period of a query. */
 import type * as views from "../views.js";
 import { ConsoleError } from "./problems.js";
 

@@ -26,7 +26,7 @@ export function asSentence(text: string): string {
 
 /**
  * `startConsole` throws `cannot-listen` and `bad-secret`. The page shows the others as the answer
- * to a question.
+ * to a query.
  */
 export type ConsoleErrorCode =
   "cannot-listen" | "bad-secret" | "bad-question" | "wrong-answer" | "refused" | "old-node" | "stopped";

@@ -26,7 +26,7 @@ import { lastCommitted } from "./health-check.js";
 import type { Link } from "./link.js";
 import { problemOf } from "./problems.js";
 
-/** A copy is late if it lacks entries, and is older than this. */
+/** A copy is lagging if it lacks entries, and is older than this. */
 const LATE_MS = 86_400_000;
 const SOON = { timeoutMs: 3_000 };
 const NO_BACKUP = "The ledger does not know its backups. Start the console with `--backup PLACE` to see yours.";

@@ -127,7 +127,7 @@ async function respond(
     throw new Refusal(401, "Open the whole address that the command has printed.");
   }
   const name = url.slice("/api/".length);
-  if (!Object.hasOwn(api.handlers, name)) throw new Refusal(404, "The console has no such question.");
+  if (!Object.hasOwn(api.handlers, name)) throw new Refusal(404, "The console has no such query.");
   const fields = await readFields(request, name === "kept" ? FILE_BODY_BYTES_MAX : BODY_BYTES_MAX);
   let reply: views.Reply<unknown>;
   try {

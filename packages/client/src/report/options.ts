@@ -14,6 +14,8 @@ export interface Reporting {
    * Makes the report of a period, as `sealane proof export` does. It is a web page with
    * each change and its proof. The client checks each page before the stream gets it. After a
    * failure the stream fails, and what it has given so far passes no check. It needs Node.js.
+   *
+   * Read the stream to its end before you close the ledger.
    * @example
    * const file = await ledger.report({ from, to, title: "November" });
    * return new Response(file, { headers: { "content-type": "text/html" } });

@@ -1,4 +1,4 @@
-/** Makes the report of a period. A program loads this with its first report. */
+/** Makes the report of a period. A program loads this module only when it needs it. */
 
 import { describeExport } from "@sealane/receipt/audit";
 import { isTimeZone, isUnusedPrefix, RECORDS_MAP } from "@sealane/verify/internal";

@@ -104,7 +104,7 @@ export async function joinSides(
   const answers = new Map<string, Answer>();
   let unconfirmed: string | undefined;
   for (const side of sides) {
-    // Each question to the files of a ledger reads them all.
+    // Each query to the files of a ledger reads them all.
     const prefix = isRemoval(side) && reference.type === "ledger" ? removals : side.part.prefix;
     const name = `${side.part.map} ${prefix}`;
     const answer = answers.get(name) ?? (await digestsIn(reference, { ...side.part, prefix }));

@@ -1,5 +1,5 @@
 /**
- * Compares a file with today's answer to its question (docs/spec/proofs.md §5.5). A confirmed root
+ * Compares a file with today's answer to its query (docs/spec/proofs.md §5.5). A confirmed root
  * proves each change that a file shows. This also settles what only its signer has stated: that
  * there is no other change, and no other recovery.
  */

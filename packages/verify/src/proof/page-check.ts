@@ -31,7 +31,7 @@ const TIME_AHEAD_MS_MAX = 60_000;
 
 /** For a proof of a former key, `consistency` is the consistency receipt of its `rootTxId`. */
 export interface ProofOptions extends Trust, KeyHistory {
-  /** Answers the file's question again. It confirms or refutes what the root does not show. */
+  /** Repeats the file's query. It confirms or refutes what the root does not show. */
   readonly reference?: Reference | undefined;
   /** Gets the leaves that the pages open, to look for them in a witnessed log. */
   readonly onLeaf?: OnLeaf | undefined;

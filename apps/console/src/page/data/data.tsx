@@ -1,4 +1,4 @@
-/** The maps of the service: their keys now or in the past, and their changes. */
+/** The maps of the service: their keys now or at an earlier time, and their changes. */
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { whole } from "../../ui/format.js";
 import { Segments } from "../../ui/segments.js";

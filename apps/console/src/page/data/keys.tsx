@@ -1,4 +1,4 @@
-/** The keys of a map and their values, now or at a moment in the past. */
+/** The keys of a map and their values, now or at an earlier time. */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import type { Entry, Key, Shown } from "../../views.js";
