@@ -122,7 +122,7 @@ export {
 export { type LedgerTime, ledgerTimeText, parseLedgerTime } from "./api/ledger-time.js";
 export { type MemberKeys, parseMemberKeys } from "./api/member-keys.js";
 export { memberPass, memberPassBytes } from "./api/member-pass.js";
-export { callerText, migrationCaller, migrationOf } from "./api/migration-caller.js";
+export { callerText, migrationCaller, migrationOf } from "./callers/migration-caller.js";
 export { isName, isRecordKey, isStoredKey, KEY_CHARS_MAX, KEY_RULE, nameRule, USER_ID_CHARS_MAX } from "./api/names.js";
 export { firstHeld, type Holding, heldOnlyBy, type PastState, parseHolding, parsePastState } from "./api/past.js";
 export { formatPosition, type Position, parsePosition, READ_AFTER } from "./api/position.js";
@@ -134,7 +134,7 @@ export {
   SILENT_MS_MAX,
   type Standing,
   standingOf,
-} from "./api/standing.js";
+} from "./health/standing.js";
 export {
   type ChannelState,
   type DiskState,

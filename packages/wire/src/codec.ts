@@ -9,8 +9,8 @@
  * Neither class uses a DataView. V8 keeps a short array inside its heap, and a view would make it
  * allocate other memory for that array. This takes longer than to read a whole message.
  */
-import { WireError } from "./errors.js";
-import { type Seqno, VIEW_MAX, type View } from "./ids.js";
+import { WireError } from "./base/errors.js";
+import { type Seqno, VIEW_MAX, type View } from "./base/ids.js";
 
 const TWO_POW_32 = 0x1_0000_0000;
 /** The upper half of 2^53 − 1. */

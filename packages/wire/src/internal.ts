@@ -1,12 +1,12 @@
 /** What only sibling packages need. It is promised to nobody. */
 
 export { EVENTS_PAGE_MAX, parseAppendAnswer, parseEventsPage } from "./api/events.js";
-export { LATE_MS, LagWatch, type LateNode, lagText } from "./api/lag-watch.js";
+export { LATE_MS, LagWatch, type LateNode, lagText } from "./health/lag-watch.js";
 export { hasFailingDisk, REPAIR_CHARS_MAX, REPORTED_MAX, recentRepairs } from "./api/past.js";
-export { damageText, failingDiskText, repairAdvice } from "./api/repair-text.js";
+export { damageText, failingDiskText, repairAdvice } from "./health/repair-text.js";
 export { fieldName, issueText, type SchemaResult } from "./api/schema.js";
-export { type Soundness, soundnessOf } from "./api/soundness.js";
-export { AWAITS_REPAIR, awaitsRepair } from "./api/standing.js";
+export { type Soundness, soundnessOf } from "./health/soundness.js";
+export { AWAITS_REPAIR, awaitsRepair } from "./health/standing.js";
 export * as shape from "./api/stored-shapes.js";
 export { type JoinerApp, parseJoinerApp, unableToLead } from "./api/upgrade.js";
 export {
@@ -17,7 +17,7 @@ export {
   erasureOf,
   erasureText,
   NOTICE_DIGESTS_MAX,
-} from "./erasure-notice.js";
+} from "./ledger/erasure-notice.js";
 export {
   EVENT_DIGITS,
   EVENTS_TABLE,
@@ -30,12 +30,12 @@ export {
   eventRowValue,
   MARK_CHARS,
   readEventRow,
-} from "./event-key.js";
-export { callerParts, isCaller, vouchedName } from "./program-caller.js";
-export { isRecoveryName, recoveryName } from "./recovery-name.js";
-export { reservedFor } from "./reserved-caller.js";
-export { withLongEscapes } from "./safe-text.js";
-export { formatSetting, isSetting, parseSetting, type Setting } from "./setting.js";
-export { isStrayFile } from "./stray-files.js";
-export { isDate, isNoRoom, NO_ROOM_CODES } from "./unknown.js";
-export { type UserShell, userShell } from "./user-shell.js";
+} from "./ledger/event-key.js";
+export { callerParts, isCaller, vouchedName } from "./callers/program-caller.js";
+export { isRecoveryName, recoveryName } from "./ledger/recovery-name.js";
+export { reservedFor } from "./callers/reserved-caller.js";
+export { withLongEscapes } from "./text/safe-text.js";
+export { formatSetting, isSetting, parseSetting, type Setting } from "./api/setting.js";
+export { isStrayFile } from "./files/stray-files.js";
+export { isDate, isNoRoom, NO_ROOM_CODES } from "./base/unknown.js";
+export { type UserShell, userShell } from "./text/user-shell.js";

@@ -1,5 +1,5 @@
 /** The documents of an attested service: its rules, and how members recover it. */
-import { fromHex, utf8 } from "../bytes.js";
+import { fromHex, utf8 } from "../base/bytes.js";
 import { Writer } from "../codec.js";
 import { base64Text, documentParser, NodeIdText, type Parser, SeqnoNumber, Sha256Text, TxIdText } from "./document.js";
 import { MEMBERS_MAX } from "./governance.js";

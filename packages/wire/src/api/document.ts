@@ -2,10 +2,10 @@
  * Reads JSON documents. Each document has one strict shape, and the first mistake in it becomes one
  * sentence.
  */
-import { ADDRESS_CHARS_MAX, splitAddress } from "../address.js";
-import { fromBase64, fromUtf8 } from "../bytes.js";
-import { WireError } from "../errors.js";
-import { isNodeId, type NodeId, parseTxId, type Seqno, VIEW_MAX, type View } from "../ids.js";
+import { ADDRESS_CHARS_MAX, splitAddress } from "../base/address.js";
+import { fromBase64, fromUtf8 } from "../base/bytes.js";
+import { WireError } from "../base/errors.js";
+import { isNodeId, type NodeId, parseTxId, type Seqno, VIEW_MAX, type View } from "../base/ids.js";
 import { fieldName } from "./schema.js";
 import { integer, Misfit, type Shape, text } from "./shape.js";
 

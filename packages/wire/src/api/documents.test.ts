@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { base64, hex, utf8 } from "../bytes.js";
-import { WireError } from "../errors.js";
-import { parseNodeId, seqno, view } from "../ids.js";
+import { base64, hex, utf8 } from "../base/bytes.js";
+import { WireError } from "../base/errors.js";
+import { parseNodeId, seqno, view } from "../base/ids.js";
 import {
   ERROR_CODES,
   parseErrorAnswer,

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { utf8 } from "../bytes.js";
+import { utf8 } from "../base/bytes.js";
 import { JSON_TEXT_DEPTH_MAX, JSON_VALUES_MAX, parseExactJson } from "./exact-json.js";
 
 const read = (text: string): unknown => parseExactJson(utf8(text));

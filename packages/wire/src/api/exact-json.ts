@@ -7,8 +7,8 @@
  * number, not on the bytes: 1 MiB of `[[],[],…]` has 350,000 values, and could stop a node for
  * seconds.
  */
-import { fromUtf8 } from "../bytes.js";
-import { WireError } from "../errors.js";
+import { fromUtf8 } from "../base/bytes.js";
+import { WireError } from "../base/errors.js";
 import { parseJson } from "./document.js";
 import { Decimal, endOfString, type NumberReader, onlyNumber, parseJsonNumbers } from "./json-numbers.js";
 

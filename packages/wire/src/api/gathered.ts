@@ -5,9 +5,9 @@
  *     PUT /records/ship-1 {"value":1}
  *     DELETE /records/ship-2
  */
-import { fromUtf8 } from "../bytes.js";
-import { WireError } from "../errors.js";
-import { fieldsOf } from "../unknown.js";
+import { fromUtf8 } from "../base/bytes.js";
+import { WireError } from "../base/errors.js";
+import { fieldsOf } from "../base/unknown.js";
 
 export const GATHERED_PATH = "/tx";
 export const GATHERED_CALLS_MAX = 256;

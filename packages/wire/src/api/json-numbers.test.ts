@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { fieldsOf } from "../unknown.js";
+import { fieldsOf } from "../base/unknown.js";
 import { parseExactJson } from "./exact-json.js";
 import { Decimal, exactNumber, parseJsonNumbers, plainNumber } from "./json-numbers.js";
 import { writeJson } from "./write-json.js";

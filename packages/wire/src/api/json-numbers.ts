@@ -2,7 +2,7 @@
  * Numbers in JSON that JavaScript's `number` cannot hold, such as 64-bit ids and long decimals.
  * `JSON.parse` rounds them, and not every runtime shows a reviver their digits.
  */
-import { WireError } from "../errors.js";
+import { WireError } from "../base/errors.js";
 import { parseJson } from "./document.js";
 
 /** RFC 8259 §6. The groups are the digits before and after the point, and the exponent. */

@@ -6,7 +6,7 @@
  *     header `member-pass`    member id (hex) "." end (ms since 1970) "." signature (hex, r ‖ s)
  *     signed                  "sealane/member-pass/1" ‖ 0x00 ‖ service id (32) ‖ u64 end
  */
-import { fromHex, hex, utf8 } from "../bytes.js";
+import { fromHex, hex, utf8 } from "../base/bytes.js";
 import { Writer } from "../codec.js";
 
 const LABEL = "sealane/member-pass/1";

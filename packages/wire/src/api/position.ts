@@ -4,8 +4,8 @@
  * position is the id of a transaction, and the beginning of the id that the service had then, as in
  * `2.17-5f0c61d2a9b47e38`.
  */
-import { WireError } from "../errors.js";
-import { formatTxId, parseTxId, type TxId } from "../ids.js";
+import { WireError } from "../base/errors.js";
+import { formatTxId, parseTxId, type TxId } from "../base/ids.js";
 
 /**
  * This header has a position that the ledger must contain, or `none`. It also asks for the

@@ -5,8 +5,8 @@
  * them.
  */
 
-import { WireError } from "../errors.js";
-import { fieldsOf } from "../unknown.js";
+import { WireError } from "../base/errors.js";
+import { fieldsOf } from "../base/unknown.js";
 
 /** The part of a library's message that an error keeps. The message may quote the whole value. */
 const MESSAGE_CHARS_MAX = 300;

@@ -2,7 +2,7 @@
  * The users of a service, as the ledger and ballots describe them, and the keys of issuers of
  * tokens.
  */
-import { fieldsOf } from "../unknown.js";
+import { fieldsOf } from "../base/unknown.js";
 import { documentParser, type Parser, Sha256Text } from "./document.js";
 import { isName, nameRule, ROLE_CHARS_MAX, USER_ID_CHARS_MAX } from "./names.js";
 import {

@@ -3,8 +3,8 @@
  * `null`, leaves functions out, and cannot write long numbers.
  */
 
-import { WireError } from "../errors.js";
-import { fieldsOf, isDate } from "../unknown.js";
+import { WireError } from "../base/errors.js";
+import { fieldsOf, isDate } from "../base/unknown.js";
 import { Decimal } from "./json-numbers.js";
 import { fieldName } from "./schema.js";
 

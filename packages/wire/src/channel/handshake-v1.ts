@@ -11,7 +11,7 @@
  */
 
 import { Reader, Writer } from "../codec.js";
-import { WireError } from "../errors.js";
+import { WireError } from "../base/errors.js";
 
 const VERSION = 1;
 const INIT = 0;

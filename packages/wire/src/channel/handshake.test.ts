@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { concatBytes, hex } from "../bytes.js";
-import { parseNodeId } from "../ids.js";
+import { concatBytes, hex } from "../base/bytes.js";
+import { parseNodeId } from "../base/ids.js";
 import {
   CERTIFICATE_BYTES_MAX,
   decodeHandshake,

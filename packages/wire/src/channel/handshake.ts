@@ -19,9 +19,9 @@
  */
 
 import { Reader, Writer } from "../codec.js";
-import { WireError } from "../errors.js";
-import type { NodeId } from "../ids.js";
-import { NODE_ID_BYTES, nodeIdBytes, nodeIdFromBytes } from "../ids.js";
+import { WireError } from "../base/errors.js";
+import type { NodeId } from "../base/ids.js";
+import { NODE_ID_BYTES, nodeIdBytes, nodeIdFromBytes } from "../base/ids.js";
 
 const VERSION = 2;
 const VERSION_HYBRID = 3;

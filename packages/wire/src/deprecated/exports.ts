@@ -152,7 +152,7 @@ export {
   NODE_ID_BYTES,
   /** @deprecated Use `parseNodeId(hex(bytes))`. */
   nodeIdFromBytes,
-} from "../ids.js";
+} from "../base/ids.js";
 export {
   /** @deprecated Import it from `@sealane/wire/messages`. */
   type AppendEntries,

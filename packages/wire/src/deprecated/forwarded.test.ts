@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { hex } from "../bytes.js";
-import { view } from "../ids.js";
+import { hex } from "../base/bytes.js";
+import { view } from "../base/ids.js";
 import {
   decodeForwardedHeader,
   decodeForwardedRequest,

@@ -8,11 +8,11 @@
  *                      | blob32 method | blob32 path | blob32 body
  *     response         u64 sessionId | u32 status | blob32 body
  */
-import { fromUtf8, utf8 } from "../bytes.js";
+import { fromUtf8, utf8 } from "../base/bytes.js";
 import { CERTIFICATE_BYTES_MAX } from "../channel/handshake.js";
 import { Reader, Writer } from "../codec.js";
-import { WireError } from "../errors.js";
-import type { View } from "../ids.js";
+import { WireError } from "../base/errors.js";
+import type { View } from "../base/ids.js";
 import type { LayoutOptions } from "../messages/frame.js";
 import { isStatus, METHOD_BYTES_MAX, wrongTarget } from "../session/calls.js";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { fromHex, hex } from "../bytes.js";
-import { WireError } from "../errors.js";
-import { seqno, VIEW_MAX, view } from "../ids.js";
+import { fromHex, hex } from "../base/bytes.js";
+import { WireError } from "../base/errors.js";
+import { seqno, VIEW_MAX, view } from "../base/ids.js";
 import type { AppendEntries, AppendEntriesResponse, ConsensusMessage } from "./consensus.js";
 import { consensusHeaderBytes, decodeConsensus, encodeConsensus } from "./consensus.js";
 

@@ -24,8 +24,8 @@
  * it is out of date.
  */
 import { Reader, Writer } from "../codec.js";
-import { WireError } from "../errors.js";
-import type { Seqno, View } from "../ids.js";
+import { WireError } from "../base/errors.js";
+import type { Seqno, View } from "../base/ids.js";
 import type { LayoutOptions } from "./frame.js";
 
 export const ELECTION_PRE_VOTE = 0;

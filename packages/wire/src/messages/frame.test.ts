@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { fromHex } from "../bytes.js";
-import { parseNodeId } from "../ids.js";
+import { fromHex } from "../base/bytes.js";
+import { parseNodeId } from "../base/ids.js";
 import {
   encodeFrameHeader,
   FRAME_CHANNEL,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { fromHex, hex, utf8 } from "../bytes.js";
+import { fromHex, hex, utf8 } from "../base/bytes.js";
 import {
   CALL_HEADERS_BYTES_MAX,
   CALL_PATH_BYTES_MAX,

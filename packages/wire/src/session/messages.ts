@@ -10,7 +10,7 @@
  * A list from a client has at most `SESSION_CALLS_MAX` items.
  */
 import { Reader, Writer } from "../codec.js";
-import { WireError } from "../errors.js";
+import { WireError } from "../base/errors.js";
 import {
   type Call,
   capacityOf,

@@ -1,8 +1,8 @@
 /** Says whether a service can commit and can lose a node, if late and unfit nodes count too. */
 import type { LateNode } from "./lag-watch.js";
 import { countsForMajorities, levelText, type Standing, standingOf, waitingText } from "./standing.js";
-import type { NodeState } from "./state.js";
-import { type UpgradeState, unableToLead } from "./upgrade.js";
+import type { NodeState } from "../api/state.js";
+import { type UpgradeState, unableToLead } from "../api/upgrade.js";
 
 export interface Soundness extends Standing {
   /** False if the service cannot commit, or has no node to spare that keeps up and can lead. */

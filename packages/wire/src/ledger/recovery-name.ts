@@ -2,7 +2,7 @@
  * A reader accepts a recovery by its name, such as `4.7@2026-03-01T11:05:12.480Z`. It has the time,
  * because two restores of one backup get the same transaction.
  */
-import { formatTxId, parseTxId, type TxId } from "./ids.js";
+import { formatTxId, parseTxId, type TxId } from "../base/ids.js";
 
 const TIME = /@\d{4}-[\d-]{5}T[\d:.]{12}Z$/;
 

@@ -2,8 +2,8 @@
  * Finds the nodes that are late, and whether they gain (docs/spec/node.md §8). The backups of a
  * busy service always lack the newest entries, so the age of an entry decides, and not a number.
  */
-import type { NodeId } from "../id-schemas.js";
-import type { PastState } from "./past.js";
+import type { NodeId } from "../base/id-schemas.js";
+import type { PastState } from "../api/past.js";
 
 export type LateNode = NonNullable<PastState["late"]>[number];
 

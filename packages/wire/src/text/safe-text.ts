@@ -1,5 +1,5 @@
 /** Shows text from users so that it stays text in a terminal, a log or a shell. */
-import { utf8 } from "./bytes.js";
+import { utf8 } from "../base/bytes.js";
 
 /**
  * Control characters (C0, DEL and C1), the characters that change the direction of text, and the

@@ -1,5 +1,5 @@
 /** The callers that the ledger records in a form of its own (docs/spec/proofs.md §5.8). */
-import { migrationOf } from "./api/migration-caller.js";
+import { migrationOf } from "./migration-caller.js";
 import { PROGRAM_SUFFIX } from "./program-caller.js";
 import { isStatementCaller } from "./statement-caller.js";
 

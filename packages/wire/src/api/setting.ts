@@ -6,8 +6,8 @@
  *
  * No error quotes any part of the text, because a damaged setting may have its key in any place.
  */
-import { splitAddress } from "./address.js";
-import { WireError } from "./errors.js";
+import { splitAddress } from "../base/address.js";
+import { WireError } from "../base/errors.js";
 
 const SCHEME = "sealane://";
 const FORM = `It has the form ${SCHEME}KEY@HOST:PORT/FINGERPRINT. Copy it again, as one line`;

@@ -2,7 +2,7 @@
  * Puts the damage and the repairs of a node into words, for `sealane status` and the console. Each
  * text follows the name of a node or a folder, and has no full stop at its end.
  */
-import { type Holding, hasFailingDisk, RECENT_DAYS, REPORTED_MAX, recentRepairs } from "./past.js";
+import { type Holding, hasFailingDisk, RECENT_DAYS, REPORTED_MAX, recentRepairs } from "../api/past.js";
 
 /** @param isAlone - The service has no other node that could send a good copy. */
 export function damageText({ damaged, missing }: Holding, isAlone: boolean): string | undefined {

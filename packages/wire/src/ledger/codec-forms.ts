@@ -4,8 +4,8 @@
  *
  *     {"key":["text","integer"],"value":"u64"}
  */
-import { equalBytes, fromUtf8, utf8 } from "./bytes.js";
-import { fieldsOf } from "./unknown.js";
+import { equalBytes, fromUtf8, utf8 } from "../base/bytes.js";
+import { fieldsOf } from "../base/unknown.js";
 import type { WriteSet } from "./write-set.js";
 
 /** In each entry, this map has one record for each map whose codecs the entry names. */

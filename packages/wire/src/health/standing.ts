@@ -1,6 +1,6 @@
 /** Says whether a service can commit a write now, as far as one of its nodes knows. */
-import type { NetworkNode } from "./join.js";
-import type { NodeState } from "./state.js";
+import type { NetworkNode } from "../api/join.js";
+import type { NodeState } from "../api/state.js";
 
 export interface Standing {
   readonly canCommit: boolean;

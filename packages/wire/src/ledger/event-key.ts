@@ -8,7 +8,7 @@
  * A restore can lose events, and their numbers then return. Their keys must not, because programs
  * store them. So each later key ends with the mark of the restore, as in `0000000002-3fa94c1e`.
  */
-import { concatBytes, utf8 } from "./bytes.js";
+import { concatBytes, utf8 } from "../base/bytes.js";
 
 declare const TextDecoder: new (label: string, options: { ignoreBOM: true }) => { decode(bytes: Uint8Array): string };
 
