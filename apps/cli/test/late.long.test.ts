@@ -54,7 +54,7 @@ test("a late backup shows how far it is, and leaves the service no node to spare
   const release = hold();
   for (let value = 0; value < 5; value++) await client.put("ship", value);
   const lacks = new RegExp(
-    `^late: +${late.nodeId} at ${late.nodeAddress} lacks \\d\\d entries, and loses \\d+ a second$`,
+    `^lagging: +${late.nodeId} at ${late.nodeAddress} lacks \\d\\d entries, and falls behind by \\d+ a second$`,
   );
   await expect.poll(async () => (await status(primary)).out[1]).toMatch(lacks);
   for (const node of cluster.nodes) {
@@ -67,7 +67,7 @@ test("a late backup shows how far it is, and leaves the service no node to spare
   await expect.poll(() => other.vitals.past.late).toMatchObject([{ id: late.nodeId }]);
 
   await other.stop();
-  await expect.poll(headline(primary)).toMatch(/^service: +writes wait for a late node: 1 of 3 nodes keeps up/);
+  await expect.poll(headline(primary)).toMatch(/^service: +writes wait for a lagging node: 1 of 3 nodes keeps up/);
   release();
   await expect.poll(headline(primary)).toContain("can commit, but has no node to spare");
 
@@ -76,7 +76,7 @@ test("a late backup shows how far it is, and leaves the service no node to spare
   const releaseAgain = hold();
   const waiting = client.put("ship", "later");
   for (const node of [primary, late]) await expect.poll(() => node.state().waitsFor).toContain(late.nodeId);
-  await expect.poll(headline(primary)).toMatch(/^service: +writes wait for a late node: 1 of 3 nodes keeps up/);
+  await expect.poll(headline(primary)).toMatch(/^service: +writes wait for a lagging node: 1 of 3 nodes keeps up/);
   const shown = await status(primary);
   expect([shown.code, shown.out.join("\n")]).toEqual([1, expect.stringMatching(`(stuck|missing): +${late.nodeId}`)]);
   releaseAgain();

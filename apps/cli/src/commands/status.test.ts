@@ -37,7 +37,7 @@ test("a node with a gap, and one for which writes wait, are in the headline and 
     expect.stringMatching(`^gap: +${B} at h:1 may have lost entries`),
   ]);
   expect(statusLines({ ...state, waitsFor: [B] }, network, undefined).slice(0, 2)).toEqual([
-    "service:     writes wait for a late node: 1 of 2 nodes keeps up. Writes need 2",
+    "service:     writes wait for a lagging node: 1 of 2 nodes keeps up. Writes need 2",
     expect.stringMatching(`^stuck: +${B} at h:1 confirms no new entries`),
   ]);
 });

@@ -80,12 +80,12 @@ test.each([[[a, b, c]], [[b]]])("a node with a damaged file is never green: %#",
 test.each([
   [[a, b, c], "warn", "3 of 3 nodes are up, but 1 is lagging. If one more fails, writes wait."],
   [[b], "warn", "3 of 3 nodes are up, but 1 is lagging. If one more fails, writes wait."],
-  [[state("a", {}, "b"), c], "bad", "Writes wait for a late node: 1 of 3 nodes keeps up. Writes need 2."],
+  [[state("a", {}, "b"), c], "bad", "Writes wait for a lagging node: 1 of 3 nodes keeps up. Writes need 2."],
 ])("a lagging node is no node to spare: %#", (states, expected, detail) => {
   const late = [{ id: "c", entries: 70, gainPerSecond: 5 }];
   const health = healthOf({ states, isConfirmed: true, stalledMs: 0, upgrade: undefined, late });
   expect(health).toMatchObject({ state: expected, detail });
-  expect(health.nodes[2]).toMatchObject({ state: "warn", note: expect.stringContaining("70 entries, and gains 5") });
+  expect(health.nodes[2]).toMatchObject({ state: "warn", note: expect.stringContaining("70 entries, and catches up by 5") });
 });
 
 test.each([

@@ -16,16 +16,16 @@ test.each([
   ["is level", () => 9, () => 9, []],
   ["has entries that are not committed yet", () => 9, () => 12, []],
   ["follows a busy service by a second", busy, (s) => busy(s - 1), []],
-  ["follows it by three seconds", busy, (s) => busy(s - 3), ["lacks 60000 entries, and does not gain"]],
-  ["lacks the last entry of an idle service", () => 9, () => 8, ["lacks 1 entry, and does not gain"]],
-  ["is faster than the service", busy, (s) => 21_000 * s, ["lacks 80000 entries, and gains 1000 a second"]],
-  ["is slower than the service", busy, (s) => 19_000 * s, ["lacks 120000 entries, and loses 1000 a second"]],
-  ["gains slowly", () => 99, (s) => Math.floor(s / 4), ["lacks 94 entries, and gains 1 a second"]],
+  ["follows it by three seconds", busy, (s) => busy(s - 3), ["lacks 60000 entries, and does not catch up"]],
+  ["lacks the last entry of an idle service", () => 9, () => 8, ["lacks 1 entry, and does not catch up"]],
+  ["is faster than the service", busy, (s) => 21_000 * s, ["lacks 80000 entries, and catches up by 1000 a second"]],
+  ["is slower than the service", busy, (s) => 19_000 * s, ["lacks 120000 entries, and falls behind by 1000 a second"]],
+  ["gains slowly", () => 99, (s) => Math.floor(s / 4), ["lacks 94 entries, and catches up by 1 a second"]],
   [
     "gains after a long stop",
     busy,
     (s) => 30_000 * Math.max(0, s - 14),
-    ["lacks 320000 entries, and gains 10000 a second"],
+    ["lacks 320000 entries, and catches up by 10000 a second"],
   ],
 ])("a node that %s", (_, committed, held, texts) => {
   expect(watch(20, committed, held).at(-1)).toEqual(texts);
@@ -55,7 +55,7 @@ test.each([
   ["abc", "c", "", false, "can commit, but has no node to spare: 2 of 3 nodes keep up"],
   ["abc", "c", "c", false, "can commit, but has no node to spare: 2 of 3 nodes keep up"],
   ["abcde", "", "c", true, "can commit, but only 4 of 5 nodes keep up"],
-  ["abc", "b", "c", false, "writes wait for a late node: 1 of 3 nodes keeps up. Writes need 2"],
+  ["abc", "b", "c", false, "writes wait for a lagging node: 1 of 3 nodes keeps up. Writes need 2"],
   ["abc", "bc", "", false, "no quorum: 1 of 3 nodes connected. Writes need 2"],
 ])("the nodes %s, of which '%s' are silent and '%s' late", (ids, silent, late, isHealthy, reason) => {
   const state = {
@@ -78,5 +78,5 @@ test("a node gains, although a new primary has first taken it to be level", () =
     () => 9_000,
     (second) => (second < 1 ? 9_000 : 1_000 * second),
   );
-  expect(looks.at(-1)).toEqual(["lacks 5000 entries, and gains 1000 a second"]);
+  expect(looks.at(-1)).toEqual(["lacks 5000 entries, and catches up by 1000 a second"]);
 });

@@ -1,15 +1,16 @@
 /**
- * Finds the nodes that are late, and whether they gain (docs/spec/node.md §8). The backups of a
- * busy service always lack the newest entries, so the age of an entry decides, and not a number.
+ * Finds the lagging nodes, and whether they are catching up (docs/spec/node.md §8). The backups of
+ * a busy service always lack the newest entries, so what counts is the age of the missing entries,
+ * and not their number.
  */
 import type { NodeId } from "../base/id-schemas.js";
 import type { PastState } from "../api/past.js";
 
 export type LateNode = NonNullable<PastState["late"]>[number];
 
-/** A node is late if it lacks an entry that was committed so long ago. */
+/** A node is lagging if it lacks an entry that was committed this long ago. */
 export const LATE_MS = 2_000;
-/** The gain is the mean of about this time. */
+/** The speed at which a node catches up is averaged over about this time. */
 const GAIN_MS = 5_000;
 
 interface Look {
@@ -23,10 +24,10 @@ export class LagWatch {
   #looks: readonly Look[] = [];
 
   /**
-   * Call this a few times a second at most, because it keeps the looks of `GAIN_MS`.
+   * Call this a few times a second at most, because it keeps every sample for `GAIN_MS`.
    * @param committed - The last seqno that the service has committed.
    * @param held - The last seqno that each node has, by its id.
-   * @returns undefined if a node lacks entries, and no look is old enough to say since when.
+   * @returns undefined if a node lacks entries, and no sample is old enough to say since when.
    */
   look(nowMs: number, committed: number, held: ReadonlyMap<NodeId, number>): LateNode[] | undefined {
     const lastOlderThan = (ms: number): number => this.#looks.filter(({ atMs }) => nowMs - atMs >= ms).length - 1;
@@ -36,11 +37,12 @@ export class LagWatch {
     if (due === undefined && lacking.length > 0) return undefined;
     return lacking.map(([id, seqno]) => {
       const entries = committed - seqno;
-      // A higher number was the guess of a new primary, which had not heard from the node yet.
+      // Skip samples in which the node held more than now. They were the guess of a new primary
+      // that had not heard from the node yet.
       const first = this.#looks.find((look) => (look.held.get(id) ?? Infinity) <= seqno && look.atMs < nowMs);
       if (first === undefined) return { id, entries, gainPerSecond: 0 };
       const gained = Math.max(0, first.committed - (first.held.get(id) ?? 0)) - entries;
-      // A slow gain or loss is rounded away from 0, which means that nothing changes.
+      // Round away from 0, because 0 is reserved for a lag that does not change.
       const perSecond = Math.ceil((1000 * Math.abs(gained)) / (nowMs - first.atMs));
       return { id, entries, gainPerSecond: gained < 0 ? -perSecond : perSecond };
     });
@@ -48,12 +50,12 @@ export class LagWatch {
 }
 
 /**
- * Says how far a node is, and whether it gains. The text follows the name of the node.
- * @param isSilent - A primary that has never heard from a node counts only its own entries.
+ * Says how far a node lags, and whether it is catching up. The text follows the name of the node.
+ * @param isSilent - The primary has never heard from the node, so the count is only a lower bound.
  */
 export function lagText({ entries, gainPerSecond }: LateNode, isSilent = false): string {
   const lacks = `lacks ${isSilent ? "at least " : ""}${entries} ${entries === 1 ? "entry" : "entries"}`;
   if (isSilent) return lacks;
-  if (gainPerSecond === 0) return `${lacks}, and does not gain`;
-  return `${lacks}, and ${gainPerSecond > 0 ? "gains" : "loses"} ${Math.abs(gainPerSecond)} a second`;
+  if (gainPerSecond === 0) return `${lacks}, and does not catch up`;
+  return `${lacks}, and ${gainPerSecond > 0 ? "catches up" : "falls behind"} by ${Math.abs(gainPerSecond)} a second`;
 }

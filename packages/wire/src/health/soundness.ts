@@ -1,4 +1,7 @@
-/** Says whether a service can commit and can lose a node, if late and unfit nodes count too. */
+/**
+ * Says whether a service can commit and can lose a node, taking into account the nodes that lag or
+ * cannot lead.
+ */
 import type { LateNode } from "./lag-watch.js";
 import { countsForMajorities, levelText, type Standing, standingOf, waitingText } from "./standing.js";
 import type { NodeState } from "../api/state.js";
@@ -26,7 +29,7 @@ export function soundnessOf(state: NodeState, late: readonly LateNode[] = [], up
   return { ...soundness, isHealthy: count > Math.floor(voters.length / 2) + 1, reason };
 }
 
-/** A late node confirms no new entry, so it helps a majority as little as a missing one. */
+/** A lagging node confirms no new entry, so it helps a majority as little as a missing one. */
 function withLateNodes(state: NodeState, late: readonly LateNode[]): Soundness {
   const standing = standingOf(state);
   if (!standing.canCommit) return { ...standing, isHealthy: false };
@@ -36,7 +39,7 @@ function withLateNodes(state: NodeState, late: readonly LateNode[]): Soundness {
   if (level === voters.length) return { ...standing, isHealthy: true };
   const needed = Math.floor(voters.length / 2) + 1;
   const count = levelText(level, voters.length);
-  // What a backup knows of late nodes may be some seconds old.
+  // What a backup knows of lagging nodes may be some seconds old.
   if (level < needed && state.role === "primary") {
     const reason = waitingText(level, voters.length);
     return { ...standing, canCommit: false, isHealthy: false, reason };

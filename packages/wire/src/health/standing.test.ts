@@ -62,7 +62,7 @@ test("without a primary, a node with a gap says why the choice may take long", (
 });
 
 test.each([
-  [[B, C], "writes wait for a late node: 1 of 3 nodes keeps up. Writes need 2"],
+  [[B, C], "writes wait for a lagging node: 1 of 3 nodes keeps up. Writes need 2"],
   [["d".repeat(64)], "writes wait for nodes that are being added or removed"],
 ])("nodes that answer but confirm nothing let no write commit", (waitsFor, reason) => {
   for (const state of [stateOf("primary", A, 80, 80), stateOf("backup", B, 80)])

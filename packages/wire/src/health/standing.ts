@@ -32,7 +32,10 @@ export const SILENT_MS_MAX = 2_000;
 /** This text follows the name of a node for which `awaitsRepair` holds. */
 export const AWAITS_REPAIR = "waits for other nodes to repair its files";
 
-/** Whether a node cannot build its state from its damaged files. It needs no members' votes. */
+/**
+ * Whether a node cannot build its state from its damaged files. Such a node is `pending`, but needs
+ * no ballot of the members.
+ */
 export function awaitsRepair({ phase, gap }: NodeState): boolean {
   return phase === "pending" && gap === true;
 }
@@ -65,9 +68,9 @@ export function standingOf(state: NodeState): Standing {
   return { canCommit: true, reason: "can commit", missing };
 }
 
-/** @param level - How many of `all` voters keep up. They are no majority. */
+/** @param level - How many of `all` voters are caught up. They are too few for a majority. */
 export function waitingText(level: number, all: number): string {
-  return `writes wait for a late node: ${levelText(level, all)}. Writes need ${Math.floor(all / 2) + 1}`;
+  return `writes wait for a lagging node: ${levelText(level, all)}. Writes need ${Math.floor(all / 2) + 1}`;
 }
 
 export function levelText(level: number, all: number): string {
