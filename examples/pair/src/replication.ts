@@ -1,6 +1,6 @@
 /**
- * Step 4: a `Replica` decides who leads and what is committed, and this class carries that out. The
- * README of `@sealane/consensus` lists these duties.
+ * Step 4: a `Replica` decides who leads and what is committed, and this class carries that out.
+ * These duties are listed in docs/spec/consensus.md §2.1.
  */
 import { randomInt } from "node:crypto";
 import type { ChannelSelf } from "@sealane/channel";
@@ -84,9 +84,9 @@ export class Replication {
   #addJoiner(): void {
     const [replica, joiner] = [this.#replica, this.link?.peer];
     if (joiner === undefined || replica.activeNodes.includes(joiner)) return;
-    const isLevel = replica.peers.some(({ matchSeqno }) => matchSeqno > 0 && matchSeqno >= replica.commitSeqno);
-    if (isLevel) this.#replicate({ configuration: [this.#self.id, joiner] });
-    this.handle({ type: "learners", nodes: isLevel ? [] : [joiner] });
+    const isCaughtUp = replica.peers.some(({ matchSeqno }) => matchSeqno > 0 && matchSeqno >= replica.commitSeqno);
+    if (isCaughtUp) this.#replicate({ configuration: [this.#self.id, joiner] });
+    this.handle({ type: "learners", nodes: isCaughtUp ? [] : [joiner] });
   }
 
   #replicate(content: Content): void {

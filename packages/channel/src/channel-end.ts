@@ -59,7 +59,7 @@ export type ChannelStateName = ChannelState["state"];
  */
 export type FrameVerdict = "authentic" | "unproven" | "forged";
 
-/** What a channel is made of. */
+/** The parts that differ between the versions of the protocol. */
 export interface ChannelParts {
   readonly Exchange?: typeof Exchange;
   readonly RecordLayer?: new (limits: ChannelLimits) => RecordLayer;

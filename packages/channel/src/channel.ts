@@ -1,4 +1,4 @@
-/** The channels that programs make. `channel-end.ts` has what they do. */
+/** The public classes of this package. `channel-end.ts` implements their methods. */
 import { mlKemOf } from "@sealane/crypto/ml-kem/internal";
 import {
   ChannelEnd,
@@ -63,7 +63,7 @@ export class ChannelV1 extends Channel {
   }
 
   /**
-   * Never returns "forged". A message does not name its exchange, so a late message looks like a
+   * Never returns "forged". A message does not name its exchange, so a delayed message looks like a
    * forged one.
    */
   override handleFrame(payload: Uint8Array, nowMs: number, stranger?: string): FrameVerdict {
@@ -90,7 +90,7 @@ export class ChannelV1 extends Channel {
   }
 }
 
-/** Each of these mistakes would otherwise allow version 2 in silence. */
+/** Refuses misplaced options. Each of them would otherwise allow version 2 without a warning. */
 function checked(options: ChannelOptions): ChannelOptions {
   const { version, trust } = options;
   if (version !== undefined && version !== 1 && version !== 2) {

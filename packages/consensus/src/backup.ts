@@ -62,7 +62,8 @@ export class Backup<E extends Entry> {
       // This node may have fetched a snapshot, or the primary may probe after an old NACK. The
       // primary has everything that is committed here.
       if (state.sender.bounded || !log.configurations.includes(state.id)) this.#ack(from, log.commitSeqno, message);
-      // A primary of a release before 0.5.0 skips the entries of a voter's snapshot only on a NACK.
+      // A primary older than 0.5.0 needs a NACK before it skips the entries that this voter's
+      // snapshot covers.
       if (state.sender.bounded && !this.#hasAppended && message.seqno > message.prevSeqno) this.#nack(from);
       return;
     }
@@ -100,8 +101,9 @@ export class Backup<E extends Entry> {
   }
 
   /**
-   * Whether a message has the last committed entry, and more after it. A primary with windows
-   * counts those as sent. Without them, this node would refuse the whole window behind the message.
+   * Whether a message contains the last committed entry and also later entries. A primary with send
+   * windows counts the later entries as sent. If this node skipped them, it would have to refuse
+   * every message that is already on its way.
    */
   #continuesCommitted({ prevSeqno, seqno: last, viewOfSeqno }: AppendEntries, entries: readonly E[]): boolean {
     const { log, sender } = this.#state;
@@ -151,8 +153,9 @@ export class Backup<E extends Entry> {
   }
 
   /**
-   * With windows, a NACK waits behind the ACKs that wait for the disk. Otherwise the primary would
-   * take one of those for the answer to its probe (docs/spec/consensus.md §7.7).
+   * With send windows, a NACK must not overtake the ACKs that wait for the disk. Otherwise the
+   * primary would mistake one of those old ACKs for the answer to its probe (docs/spec/consensus.md
+   * §7.7).
    */
   #refuse(to: NodeId, view: View, lastSeqno: Seqno): void {
     const { gate, log, sender } = this.#state;

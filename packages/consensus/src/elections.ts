@@ -32,7 +32,8 @@ export class Elections<E extends Entry> {
   /** Whether this replica may stand for election (docs/spec/consensus.md §9.1). */
   get mayCampaign(): boolean {
     const { log, isRetiredCommitted, view } = this.#state;
-    // The lost entries may name other nodes, and none is there to vouch for this log.
+    // A lone node that knows of lost entries must not elect itself. Those entries may have added
+    // other nodes.
     if (this.#ownMark === "known" && this.#state.isAlone) return false;
     return !isRetiredCommitted && log.ticking && log.configurations.newest !== undefined && view < VIEW_MAX;
   }

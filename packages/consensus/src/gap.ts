@@ -14,7 +14,7 @@ const NONCE_MAX = 2 ** 32 - 1;
 
 export class OwnGap<E extends Entry> {
   readonly #state: ReplicaState<E>;
-  /** It tells the primary's answers to this start from those to an earlier one. */
+  /** The primary repeats this nonce, so this node can ignore answers from before its restart. */
   readonly #nonce: number | undefined;
   /** The gap ends when this entry is durable. */
   #filledBy: TxId | undefined;
@@ -52,7 +52,8 @@ export class OwnGap<E extends Entry> {
     const durable = gate.durableSeqno(log.lastSeqno);
     const last = this.#filledBy;
     const isFilled = last !== undefined && last.seqno <= durable && log.viewOf(last.seqno) === last.view;
-    // The primary of a later view had all those entries before it wrote its first one.
+    // The primary of a later view held all the lost entries that matter before it wrote its first
+    // entry.
     if (role === "primary" || isFilled || log.viewOf(durable) > hardState.gap.view) this.#state.endGap();
   }
 }

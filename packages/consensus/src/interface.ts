@@ -58,15 +58,15 @@ export interface HardState {
 }
 
 /**
- * A node may have acknowledged entries that it now lacks (docs/spec/consensus.md §9.11). Their
- * seqnos have no upper bound. After a second loss, keep the later of each field.
+ * A node may have acknowledged entries that it now lacks (docs/spec/consensus.md §9.11). It cannot
+ * know the highest seqno among them. After a second loss, keep the later value of each field.
  */
 export interface Gap {
   /** The view of the node when it found the loss. No lost entry has a later one. */
   readonly view: View;
   /**
-   * The last signature that the node lacks, and knows to have had or to be committed. It is 0.0 if
-   * the node knows of none, as after a write that may only be torn.
+   * The last signature that the node is known to lack: it once held that signature, or knows that
+   * it is committed. It is 0.0 if the node knows of none, as after a write that may only be torn.
    */
   readonly had: TxId;
 }
@@ -162,7 +162,7 @@ export interface ReplicaOptions<E extends Entry = Entry> {
    */
   readonly patienceMs?: number;
   /**
-   * Whether time in which this node did not run is left out of its timeouts. It then asks for a
+   * Whether the timeouts ignore time in which this node did not run. The replica then asks for a
    * tick at least every two heartbeats, and a longer gap between two inputs counts as two
    * heartbeats. Leases always count all time. Default false, as in CCF.
    */
@@ -197,10 +197,10 @@ export interface ReplicaOptions<E extends Entry = Entry> {
   /**
    * Whether the owner can attach this entry, and all later ones, to a message at once. The owner
    * must first carry out all outputs so far. For other entries the replica outputs `load`, and also
-   * for old entries whose sizes it has forgotten. It needs `inFlightBytesMax`.
+   * for old entries whose sizes it has forgotten. This option needs `inFlightBytesMax`.
    *
-   * Without it, a peer that is more than 64 MiB behind gets one message for all entries before
-   * that. The owner must cut it to a size that fits, by lowering its `seqno`.
+   * Without this option, a peer that lags by more than 64 MiB gets one message that names all the
+   * older entries. The owner must cut that message to a size that fits, by lowering its `seqno`.
    */
   readonly isInMemory?: (seqno: Seqno) => boolean;
   /**
@@ -284,7 +284,7 @@ export type Input<E extends Entry = Entry> =
    * same token. It may take any time, so the owner sets a deadline.
    */
   | { readonly type: "read"; readonly token: number }
-  /** What `Replica.promise` of an authenticated node says. It may be lost, late or repeated. */
+  /** What `Replica.promise` of an authenticated node says. It may be lost, delayed or repeated. */
   | { readonly type: "promise"; readonly from: NodeId; readonly promise: LeasePromise }
   /**
    * Send the log to these nodes too, so that they catch up before a reconfiguration adds them. They

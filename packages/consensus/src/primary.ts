@@ -79,7 +79,8 @@ export class Primary<E extends Entry> {
     for (const [node, peer] of peers) {
       const window = sender.windowOf(peer);
       if (window?.load !== token) continue;
-      // The owner keeps the entries only for this input, so no message may wait for the disk.
+      // The owner keeps the loaded entries only during this input. So the load counts as failed if
+      // its messages would have to wait for the disk.
       window.load = entryBytes.length > 0 && gate.hardStateDurable ? undefined : "failed";
       if (window.load === "failed") return;
       for (const message of sender.loaded(peer, from, entryBytes, view, round)) this.#state.send(node, message);
@@ -121,7 +122,7 @@ export class Primary<E extends Entry> {
 
   /**
    * A peer with a gap has restarted before it sent this nonce. So it has acknowledged nothing
-   * beyond the present end of this log (docs/spec/consensus.md §9.11).
+   * beyond the current end of this log (docs/spec/consensus.md §9.11).
    */
   #noteGap(peer: PeerProgress, nonce: number | undefined): void {
     if (nonce === peer.fill?.nonce) return;
@@ -137,7 +138,9 @@ export class Primary<E extends Entry> {
     window.handleAcknowledged(acknowledged);
     const { interruptedAt } = window;
     if (interruptedAt === undefined) {
-      // The owner may have cut a message with entries of unknown size. No other one is on its way.
+      // If the sizes of the entries were unknown, the owner may have sent fewer entries than the
+      // message named. Such a message fills the whole window, so no other message is in flight.
+      // Sending can therefore continue right after the acknowledged entry.
       const mayBeCut = options.isInMemory === undefined && !log.sizes.isKnownAfter(acknowledged);
       if (!mayBeCut || acknowledged <= peer.matchSeqno) return;
       peer.sentSeqno = acknowledged;
@@ -145,7 +148,7 @@ export class Primary<E extends Entry> {
     } else if (acknowledged === peer.sentSeqno) {
       window.restart();
     } else if (acknowledged > peer.sentSeqno) {
-      // The peer is further than its NACK said. So it may still take what is on its way.
+      // The peer holds more than its NACK said, so it may still accept the messages in flight.
       if (window.bytes > 0) peer.sentSeqno = interruptedAt;
       window.resume();
     }
@@ -157,8 +160,9 @@ export class Primary<E extends Entry> {
    */
   #goBack(peer: PeerProgress, { view, lastSeqno, gapNonce }: AppendEntriesResponse): void {
     const match = this.#state.log.highestPossibleMatch(view, lastSeqno);
-    // The peer's disk may have lost entries, or gone back. If the NACK is only old, the next ACK
-    // says so. CCF's rule stays for a replica without windows, whose peer has reported no gap.
+    // The peer's disk may have lost entries, so `matchSeqno` may fall. If the NACK was only
+    // delayed, the next ACK raises it again. Without send windows and without a reported gap, it
+    // never falls, as in CCF.
     if (this.#state.sender.bounded || gapNonce !== undefined) peer.matchSeqno = seqno(Math.min(peer.matchSeqno, match));
     peer.sentSeqno = seqno(Math.max(Math.min(match, peer.sentSeqno), peer.matchSeqno));
     // A peer whose owner refused an entry (`ReplicaOptions.take`) has dropped its unsigned entries,

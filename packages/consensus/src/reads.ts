@@ -44,7 +44,10 @@ export class Reads<E extends Entry> {
     }
   }
 
-  /** Takes a promise for the current round, or for the last one that its sender has confirmed. */
+  /**
+   * Accepts a promise only for the current round, or for the last round that its sender has
+   * confirmed.
+   */
   receivePromise(from: NodeId, promise: LeasePromise): void {
     const { role, view, peers, round, lease } = this.#state;
     const peer = peers.get(from);

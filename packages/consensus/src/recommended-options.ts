@@ -6,8 +6,8 @@ import type { ReplicaOptions } from "./interface.js";
 
 /**
  * Start from these options. Without them, a node that was cut off or removed can depose a working
- * primary again and again, and a slow peer can fill the primary's memory. The README lists the
- * duties of the owner, such as the input `flush` after its writes.
+ * primary again and again, and a slow peer can fill the primary's memory. docs/spec/consensus.md
+ * §2.1 lists the duties of the owner, such as the input `flush` after its writes.
  * @example
  * const replica = new Replica({ ...RECOMMENDED_OPTIONS, id, random: (max) => randomInt(max + 1) });
  */

@@ -47,7 +47,10 @@ const GAP_HEARTBEATS_MAX = 2;
 /** What a primary knows about another node. Times are those of the owner's clock. */
 export interface PeerState extends Readonly<PeerProgress> {
   readonly node: NodeId;
-  /** Set while the node refuses the entries after this one again and again. It needs windows. */
+  /**
+   * Set while the node keeps refusing the entries after this seqno. It needs the option
+   * `inFlightBytesMax`.
+   */
   readonly refusesAfter?: Seqno;
 }
 

@@ -1,9 +1,9 @@
 /**
  * Which votes elect a candidate (docs/spec/consensus.md §9.4 and §9.11).
  *
- * Raft is safe because the majority that elects a primary meets the majority that has committed an
- * entry. The node that is in both refuses a candidate without that entry. A node with a gap can no
- * longer do that, so its votes have a mark, and count for less.
+ * Raft is safe because the majority that elects a primary overlaps the majority that has committed
+ * an entry. The node that is in both refuses a candidate without that entry. A node with a gap can
+ * no longer do that, so its votes have a mark, and count for less.
  */
 import type { NodeId, TxId } from "@sealane/wire";
 import type { RequestVoteResponse } from "@sealane/wire/messages";
@@ -18,9 +18,11 @@ export function elects({ nodes }: Configuration, votes: ReadonlyMap<NodeId, Vote
   const marks = nodes.filter((node) => votes.has(node)).map((node) => votes.get(node));
   const majority = quorum(nodes.length);
   if (marks.length < majority) return false;
-  // Every majority that has committed an entry has a node that still holds it, and has voted.
+  // With this many unmarked votes, each majority that committed an entry includes a voter that
+  // still holds that entry.
   if (marks.filter((mark) => mark === undefined).length > nodes.length - majority) return true;
-  // No node holds more than the candidate, and none knows of a loss.
+  // Otherwise all nodes must vote. Then no node holds more than the candidate, and it wins unless a
+  // node knows that the candidate lacks a lost entry.
   return marks.length === nodes.length && !marks.includes("known");
 }
 

@@ -1,2 +1,5 @@
-/** Entry point `@sealane/crypto/internal`: what only sibling packages need. It is not promised. */
+/**
+ * Entry point `@sealane/crypto/internal`: what only sibling packages need. It may change in any
+ * release.
+ */
 export { type Issued, readIssued, type SignatureScheme } from "./certificates/read-issued.js";

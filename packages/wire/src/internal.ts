@@ -1,4 +1,4 @@
-/** What only sibling packages need. It is promised to nobody. */
+/** What only sibling packages need. It may change in any release. */
 
 export { EVENTS_PAGE_MAX, parseAppendAnswer, parseEventsPage } from "./api/events.js";
 export { LATE_MS, LagWatch, type LateNode, lagText } from "./health/lag-watch.js";

@@ -64,7 +64,11 @@ export async function nameDoubts(
   return withPartners(needed, chosen, pairs);
 }
 
-/** If one event of a pair stays, the next call needs the other to see that no row is lost. */
+/**
+ * Returns the events that this call must not erase yet: the leads, and each event that is paired
+ * with an event that stays. A pair shows one row before and after a migration. If one were erased
+ * alone, the next call would take that row for lost.
+ */
 function withPartners(leads: readonly Match[], chosen: Findings["chosen"], pairs: Ownerless<Match>["pairs"]): Match[] {
   const going = new Set([...chosen.keys()].map(({ id }) => id));
   for (const { id } of leads) going.delete(id);

@@ -27,8 +27,8 @@ export interface PeerKeys {
   readonly nodeKey: PublicKey;
   readonly share: PublicKey;
   /**
-   * This node's certificate from the service identity that the peer showed. The peer knows that
-   * one.
+   * The certificate with which this node answers. It comes from the service identity that issued
+   * the peer's certificate, so the peer can verify it.
    */
   readonly answerWith?: Uint8Array;
   /** This end's ML-KEM, if the peer's init offers version 3. */
@@ -121,7 +121,7 @@ function signedBytes(purpose: Purpose, transcriptHash: Uint8Array): Uint8Array {
   return concatBytes(utf8(`sealane/channel/${purpose}\0`), transcriptHash);
 }
 
-/** @param kem - What the message has of ML-KEM. Only version 3 has something. */
+/** @param kem - The ML-KEM key or ciphertext of the message. Only version 3 has one. */
 export function purposeOf(role: "response" | "final", kem: object | undefined): Purpose {
   return `${kem === undefined ? 2 : 3}/${role}`;
 }

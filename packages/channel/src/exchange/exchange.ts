@@ -239,8 +239,8 @@ export class Exchange {
   }
 
   /**
-   * Refuses a response or final above the allowance for signature checks. Strangers have none of
-   * their own here, because only somebody on the path knows the id of an exchange.
+   * Refuses a response or final above the allowance for signature checks. Strangers need no
+   * separate allowance here, because only somebody on the path knows the id of an exchange.
    */
   protected admitAnswer(nowMs: number): void {
     if (!this.#answerLimiter.take(nowMs)) throw new HandshakeError("rate-limited");
@@ -314,8 +314,9 @@ export class Exchange {
   }
 
   /**
-   * A peer that has missed a change of the service key refuses the new certificate. If it does not
-   * know this node's address, it never begins itself. So every second attempt shows the old one.
+   * A peer that has missed a change of the service key refuses the new certificate. If that peer
+   * does not know this node's address, it never starts an exchange. So every second attempt shows
+   * the old certificate.
    */
   protected createAttempt(): Attempt {
     const previous = this.failures % 2 === 1 ? this.party.trust.previous : undefined;

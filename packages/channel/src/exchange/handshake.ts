@@ -43,7 +43,10 @@ import { curveSecretOf, hybridKeys, KEYING_V2, sessionKeys } from "./session-key
 const KIND_MIN = 16;
 const KIND_MAX = 19;
 
-/** Both versions begin with the same init, because nothing knows the peer's version by then. */
+/**
+ * Both versions begin with the same init, because the initiator does not know the peer's version
+ * yet.
+ */
 const INIT: Purpose = "2/init";
 
 /** The initiator's side of an exchange, while it waits for the response. */
@@ -93,7 +96,10 @@ export function handshakeIdOf({ suite }: Party, init: Uint8Array): string {
   return hex(suite.sha384(init).subarray(0, HANDSHAKE_ID_BYTES));
 }
 
-/** Checks an init in full. A valid init proves nothing about now: it may be a replay. */
+/**
+ * Checks an init in full. A valid init does not prove that the peer is there now, because it may be
+ * a replay.
+ */
 export function verifyInit(party: Party, init: ChannelInit): PeerKeys {
   const peerKeys = verifyPeer(party, INIT, init, party.suite.sha384(init.signed));
   const kem = offersHybrid(init.nonce) ? party.kem : undefined;
@@ -192,7 +198,7 @@ export function makeConfirm(handshakeId: Uint8Array, { isHybrid, send }: Session
   return concatBytes(header, send.seal(FRAME_CHANNEL, header));
 }
 
-/** Call it when a genuine message would lead to keys of version 2. */
+/** Refuses version 2 if the owner requires version 3. Call it only for a genuine message. */
 function refuseIfRequired({ trust }: Party): void {
   if (trust.requirePostQuantum) throw new HandshakeError("not-post-quantum");
 }

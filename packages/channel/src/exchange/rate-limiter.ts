@@ -29,7 +29,7 @@ export class RateLimiter {
     return true;
   }
 
-  /** Returns one token, because its event turned out to be welcome. */
+  /** Returns one token, because its event came from a trusted peer after all. */
   giveBack(): void {
     this.#tokensMilli = Math.min(this.#burstMilli, this.#tokensMilli + 1000);
   }

@@ -37,7 +37,7 @@ export class Strangers {
    * @returns False if this address has none left, or all addresses together have none left.
    */
   take(address: string, nowMs: number): boolean {
-    // Asked first, because an address does not pay for a check that is refused.
+    // The shared allowance comes first, so that an address spends nothing on a refused check.
     if (!this.#all.hasToken(nowMs)) return false;
     const limiter = this.#each.get(address) ?? new RateLimiter(this.#perAddress.perSecond, this.#perAddress.burst);
     this.#each.delete(address);

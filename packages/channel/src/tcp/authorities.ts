@@ -14,8 +14,9 @@ const AUTHORITY_CURVES = ["prime256v1", "secp384r1", "secp521r1"];
 const VERIFIED_MAX = 1024;
 
 /**
- * Good signatures, by the hashes of the certificate and of the key, the oldest first. So a key
- * exchange does not repeat the work of its greeting. A stranger cannot add one.
+ * A cache of verified signatures, oldest first. Its keys are hashes of the certificate and of the
+ * authority's key. It saves a key exchange from verifying the certificate of the greeting again. A
+ * stranger cannot add an entry.
  */
 const verified = new Set<string>();
 
@@ -63,7 +64,8 @@ export function publicKeyOf({ spki }: Issued): PublicKey {
   try {
     return suite.importPublicKey(spki);
   } catch {
-    // It may have a compressed point or explicit parameters. A JWK has only the numbers.
+    // The key may have a compressed point or explicit parameters. Converting it to a JWK removes
+    // both.
   }
   try {
     const plain = createPublicKey({ key: importKey(spki).export({ format: "jwk" }), format: "jwk" });

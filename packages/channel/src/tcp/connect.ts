@@ -37,7 +37,7 @@ export async function connect(options: ConnectOptions): Promise<Connection> {
   });
 }
 
-/** The call of `connect` that waits. */
+/** A call of `connect` that has not resolved yet. */
 interface Caller {
   readonly timeoutMs: number;
   readonly resolve: (connection: Connection) => void;
@@ -101,7 +101,10 @@ class Dialler {
     this.#caller.resolve(session);
   }
 
-  /** A refusal is not authentic. So it ends a first attempt, but never a connection that exists. */
+  /**
+   * Anyone on the path can forge a refusal. So it ends a first attempt, but never a connection that
+   * exists.
+   */
   #handleFailure(link: Link, error: ConnectionError): void {
     this.#lastFault = error;
     this.#session?.noteFault(error);

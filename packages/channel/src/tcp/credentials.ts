@@ -36,7 +36,7 @@ export function createCredentials<const Name extends string>(...names: readonly 
   if (names.length === 0 || names.some((name) => typeof name !== "string")) {
     throw new TypeError('Give one name for each program, as in createCredentials("server", "client").');
   }
-  // They begin a day early, because the clock of another machine may be late.
+  // They begin a day early, because the clock of another machine may be slow.
   const times = { notBefore: new Date(Date.now() - DAY_MS), notAfter: new Date(NO_END) };
   const authority = createServiceIdentity(suite, { name: `Authority ${hex(suite.randomBytes(4))}`, ...times });
   const entries = names.map((name) => {

@@ -1,7 +1,7 @@
 /**
  * Lets a connection continue with its old certificate while its peer refuses the renewed one
- * (docs/spec/connection.md §7). Anyone on the path can forge a refusal, so the next links take
- * turns with the old and the current certificate.
+ * (docs/spec/connection.md §7). Anyone on the path can forge a refusal, so the next links alternate
+ * between the old and the current certificate.
  */
 import { equalBytes } from "@sealane/wire";
 import { timeText } from "./authorities.js";
@@ -12,7 +12,7 @@ import { type Peer, quoted } from "./peer.js";
 export class Fallback {
   /** The credentials of the last link that has carried the connection. */
   #last: Identity | undefined;
-  /** Why the peer has refused newer ones, since that link has ended. */
+  /** Why the peer has refused newer credentials after that link ended. */
   #refusal: ConnectionError | undefined;
 
   /** The credentials for the next link. Undefined stands for the current ones. */

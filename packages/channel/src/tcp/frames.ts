@@ -8,7 +8,9 @@ export const VERSION = 1;
 export const MESSAGE_BYTES_MAX = 16 * 1024 * 1024;
 /** A frame holds at most this much data, and as much bulk. Smaller frames cost more per byte. */
 export const PIECE_BYTES = 1024 * 1024;
-/** A sender begins no message while the peer's program has this much left to take. */
+/**
+ * A sender begins no new message while this many bytes wait for the peer's program to read them.
+ */
 export const WINDOW_BYTES = 8 * 1024 * 1024;
 /** Each message counts this much more, so that the window bounds empty messages too. */
 const MESSAGE_OVERHEAD_BYTES = 512;
@@ -27,7 +29,7 @@ export interface Opening {
   readonly body: Uint8Array;
 }
 
-/** How far one direction has come, as its receiver knows. */
+/** How much the receiver of one direction has received and read. */
 export interface Progress {
   /** How many whole messages have arrived. A close counts as one. */
   readonly received: number;

@@ -15,7 +15,10 @@ import { type Fetched, type Part, unusable } from "./source.js";
 export interface Identity extends Holder {
   readonly self: ChannelSelf;
   readonly authorities: readonly Issued[];
-  /** Its own issuer. A program needs to trust only that of its peers, so it may not have it. */
+  /**
+   * The issuer of this program's certificate. It may be unknown, because a program needs only the
+   * issuers of its peers.
+   */
   readonly issuer: Issued | undefined;
   /** When its certificate or its issuer ends. */
   readonly endMs: number;
@@ -68,7 +71,7 @@ export function checkRenewal(
   }
   const isValid = ({ notBeforeMs, endMs }: Issued): boolean => notBeforeMs <= nowMs && nowMs < endMs;
   const trusted = old.authorities.filter(isValid);
-  // Credentials that have expired have nothing left to lose.
+  // Any valid credentials are better than expired ones, so those may always be replaced.
   if (nowMs >= old.endMs || trusted.length === 0) return;
   if (!next.authorities.some((each) => isValid(each) && trusted.some((other) => isSameAuthority(each, other)))) {
     const why = "it has no valid certificate of an authority in use";

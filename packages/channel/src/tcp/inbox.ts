@@ -6,7 +6,7 @@ import { fromUtf8 } from "@sealane/wire";
 import { type ConnectionError, interrupted } from "./errors.js";
 import { costOf, PIECE_BYTES, type Piece, type Progress, WINDOW_BYTES } from "./frames.js";
 
-/** Below this size, new memory costs too little to keep the old. */
+/** Smaller buffers are not reused, because allocating them is cheap. */
 const SPARE_BYTES_MIN = 16 * 1024;
 const EMPTY = new Uint8Array(0);
 
@@ -143,7 +143,7 @@ class ReceivedMessage implements Message {
   }
 }
 
-/** The memory of released bulks. New memory costs more than the check of a bulk does. */
+/** The memory of released bulks. Allocating a buffer takes longer than verifying a bulk. */
 class SpareMemory {
   // Invariant: together they have `#bytes` bytes, and less than a window without the newest.
   readonly #buffers: ArrayBufferLike[] = [];

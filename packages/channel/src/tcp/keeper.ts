@@ -18,7 +18,10 @@ import { type Fetched, type Source, unusable } from "./source.js";
 const DAY_MS = 86_400_000;
 const ROUND_MS_MIN = 100;
 const ROUND_MS_MAX = 5000;
-/** Tools renew when a third of a certificate's life is left, so a warning means a failure. */
+/**
+ * Tools renew when a third of a certificate's life is left. So if only a fifth is left, the renewal
+ * has failed.
+ */
 const WARNING_SHARE = 1 / 5;
 const WARNING_MS_MAX = 30 * DAY_MS;
 /** A tool may write the key and the certificate one after the other. That is not yet a fault. */
@@ -36,7 +39,10 @@ export class Keeper {
   /** Invariant: the current certificate proves each of them. */
   readonly #names = new Set<string>();
   readonly #reported = new Map<string, number>();
-  /** What the last round has found, if that was new. A file that is being written differs again. */
+  /**
+   * New credentials from the last round. The next round must read the same bytes, which shows that
+   * no tool is still writing the file.
+   */
   #candidate: Fetched | undefined;
   #fault: { readonly error: ConnectionError; readonly sinceMs: number } | undefined;
   #timer: NodeJS.Timeout | undefined;
@@ -69,7 +75,7 @@ export class Keeper {
 
   /** Looks for new credentials soon, because one program has refused the other. */
   hurry(): void {
-    // Any stranger can be refused, so it must not get a round for each attempt.
+    // Any stranger can cause a refusal, so refusals must not start a round each.
     if (this.#timer !== undefined && this.#dueMs - performance.now() > 5 * ROUND_MS_MIN)
       this.#schedule(5 * ROUND_MS_MIN);
   }
@@ -118,7 +124,8 @@ export class Keeper {
 
   #round(): void {
     this.#schedule(this.#roundMs());
-    // A file system may hang. That stops no warning, and takes only one thread.
+    // A file system may hang. So the warnings do not wait for the read, and only one read runs at a
+    // time.
     if (this.#source.canChange && !this.#isReading) void this.#read();
     else this.#warnOfEnds();
   }
@@ -148,7 +155,8 @@ export class Keeper {
     const next = readIdentity(fetched, nowMs);
     checkRenewal(this.#identity, next, this.#names, fetched, nowMs);
     this.#fault = undefined;
-    // A list of authorities that is half written may be valid.
+    // A half-written list of authorities may look valid, so wait until two rounds read the same
+    // bytes.
     if (before === undefined || !isSame(fetched, before)) {
       this.#candidate = fetched;
       this.#schedule(ROUND_MS_MIN);
@@ -177,7 +185,8 @@ export class Keeper {
   #warnOfEnds(): void {
     const { certificate, peer, issuer, authorities } = this.#identity;
     this.watch(certificate, peer, "own");
-    // An authority that was replaced may stay in the list. Each link watches that of its peer.
+    // An authority that was replaced may stay in the list. So only the one that ends last is
+    // watched here, and each link watches the authority of its peer.
     const last = authorities.reduce((a, b) => (b.endMs > a.endMs ? b : a));
     for (const each of new Set([issuer ?? last, last])) this.watch(each, peer, "authority");
   }

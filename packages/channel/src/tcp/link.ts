@@ -76,7 +76,10 @@ export class Link {
   #ticks: NodeJS.Timeout;
   /** It counts ticks and not time, so a process that was suspended does not blame its peer. */
   #silentTicks = 0;
-  /** The bytes read until the last tick with an authentic frame, and with any sign of life. */
+  /**
+   * How many bytes had been read at the last tick with an authentic frame, and at the last tick
+   * with any sign of life.
+   */
   #bytesRead = { atFrame: 0, atSign: 0 };
   #receivedAtTick = 0;
   #isFlushDue = false;
@@ -131,7 +134,7 @@ export class Link {
     const channel = this.#secured?.channel;
     if (channel === undefined || !this.#socket.connected) return;
     this.#guard(() => {
-      // Only a peer that confirms messages without reading them can make this much wait.
+      // The buffer grows this large only if the peer confirms messages that it has not read.
       if (this.#socket.bufferedBytes > BUFFERED_BYTES_MAX) throw interrupted("the other program does not read");
       const header = new Writer(HEADER_BYTES).u32(this.#sent).u32(bulk.length).done();
       this.#sent = (this.#sent + 1) >>> 0;
@@ -220,7 +223,8 @@ export class Link {
       this.#bytesRead = { atFrame: bytesRead, atSign: bytesRead };
       return true;
     }
-    // Anyone on the path can make up bytes, so they count only as far as one frame reaches.
+    // Anyone on the path can inject bytes. So unauthenticated bytes count as a sign of life only up
+    // to the size of one frame.
     if (!authentic || bytesRead - atSign < SIGN_OF_LIFE_BYTES || bytesRead - atFrame > FRAME_BYTES_MAX) return false;
     this.#bytesRead = { atFrame, atSign: bytesRead };
     return true;
@@ -240,7 +244,7 @@ export class Link {
       if (opening === undefined) throw otherProtocol();
       this.#handleGreeting(opening.version, opening.body.slice(), sender);
     } else if (type === FRAME_CHANNEL) {
-      // A greeting has paid for one exchange, in which each end gets two messages.
+      // An unproven peer may run only one key exchange, in which each end gets two messages.
       if (!isProven && ++this.#exchangeFrames > 2) throw changedBytes();
       this.#secured.channel.handleFrame(payload, performance.now());
       this.#drain();
@@ -292,7 +296,7 @@ export class Link {
     const frame = decodeFrame(record.plaintext, bulk.length > 0);
     if (frame.kind === "piece" && bulk.length > 0 && !verifyBulk(frame.proof, bulk)) throw changedBytes();
     this.#received += 1;
-    // A short connection has no tick, but should warn too.
+    // A short connection may end before its first tick, so it checks the certificates here too.
     if (this.#received === 1) this.#secured?.standing.check();
     this.#drain();
     this.owner?.handleFrame(frame, bulk, other);
@@ -332,7 +336,8 @@ export class Link {
     const refusal = encodeOpening("refusal", utf8(reason));
     this.#socket.send(FRAME_CHANNEL, [refusal], refusal.length);
     this.#socket.close("frame-refused", error);
-    // A stranger that never hangs up must not keep its socket, because it has left the budget.
+    // This socket no longer counts towards the limit for strangers. So close it here, in case the
+    // stranger never does.
     setImmediate(() => this.#socket.destroy("frame-refused"));
   }
 

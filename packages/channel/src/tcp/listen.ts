@@ -124,7 +124,8 @@ class Acceptor {
 
   #accept(socket: Socket): void {
     const mayGreet = (): boolean => this.#strangers.take(link.remoteNetwork, performance.now());
-    // A link needs its own id before its first frame, when only the address is known.
+    // A link must choose this program's certificate before the first frame, when it knows only the
+    // peer's address.
     const address = socket.remoteAddress;
     const [waiting] = [...this.#refused].find(([{ fallback }, from]) => from === address && fallback.identity) ?? [];
     const link: Link = new Link(this.#settings, { socket, mayGreet }, waiting?.fallback.identity, {

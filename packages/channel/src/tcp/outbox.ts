@@ -102,13 +102,16 @@ export class Outbox {
     return done;
   }
 
-  /** Whether the peer can have come this far, and has not gone back. */
+  /**
+   * Whether the peer's report is possible: it confirms no more than was sent, and no less than
+   * before.
+   */
   isPossible({ received, taken }: Progress): boolean {
     const isReceivedPossible = received >= this.#confirmed && received <= this.#confirmed + this.#kept.length;
     return isReceivedPossible && taken >= this.#takenCost && taken <= this.#sentCost;
   }
 
-  /** @returns Whether the peer has come further. */
+  /** @returns Whether the peer has made progress. */
   handleProgress(progress: Progress): boolean {
     if (!this.isPossible(progress)) throw interrupted("the other program has confirmed what it cannot have");
     const { received, taken } = progress;

@@ -112,7 +112,10 @@ export class Session implements Connection {
     return names.includes(this.peer.name);
   }
 
-  /** Whether a link with this claim can continue the connection. A late one cannot. */
+  /**
+   * Whether a link with this claim can continue the connection. A link with an outdated claim
+   * cannot.
+   */
   canResume(progress: Progress): boolean {
     return this.#outbox.isPossible(progress);
   }
@@ -151,7 +154,10 @@ export class Session implements Connection {
     this.#settle();
   }
 
-  /** Remembers why an attempt to reconnect has failed, for the case that all of them do. */
+  /**
+   * Remembers why an attempt to reconnect has failed, so that the error can name it if all attempts
+   * fail.
+   */
   noteFault(error: ConnectionError): void {
     this.#lastFault = error;
   }
@@ -166,7 +172,8 @@ export class Session implements Connection {
   fail(code: ConnectionErrorCode, message: string, cause?: ConnectionError): void {
     if (this.#ending !== undefined) return;
     const { unconfirmed } = this.#outbox;
-    // The peer has closed and has every message. Only the last words of the close are missing.
+    // The peer has closed and has every message. Only the final confirmation of the close is
+    // missing.
     if (this.#inbox.isClosed && unconfirmed === 0) {
       this.#end("closed");
       return;
@@ -190,7 +197,7 @@ export class Session implements Connection {
       case "ack":
         if (this.#outbox.handleProgress(frame)) {
           this.#stall?.refresh();
-          // More messages may have entered the window after the last question.
+          // More messages may have entered the window since this end last asked for a confirmation.
           this.#ask();
         }
         this.#settle();

@@ -24,7 +24,7 @@ export class Source {
   readonly #given: Credentials | (() => Credentials);
   /** A program that changes its directory keeps its files. Undefined until a path needs it. */
   #directory: string | undefined;
-  /** What pipes and devices have given. To open one again could block for ever. */
+  /** The bytes that were read from pipes and devices. Opening one again could block for ever. */
   readonly #readOnce = new Map<string, Uint8Array>();
   #hasFiles = false;
   #isFirst = true;
@@ -107,7 +107,8 @@ export class Source {
     // The system resolves "..", because it may follow a symbolic link.
     const full = isAbsolute(path) ? path : this.#directory + sep + path;
     const info = await stat(full).catch(() => undefined);
-    // The reader explains why there is no file. It gets the path as given, which may be a key.
+    // `readInputFile` explains why there is no file. It gets the original text, so that it can hide
+    // a key that was given in place of a path.
     if (info === undefined || info.isDirectory()) return readInputFile(this.#isFirst ? path : full);
     if (info.isFile() && !/^\/dev\/(stdin|fd\/)/.test(full)) {
       this.#hasFiles = true;

@@ -29,7 +29,7 @@ const LIMITS: Partial<ChannelLimits> = {
   // On a slow network, an exchange and the records under the old keys wait behind a whole window.
   handshakeTimeoutMs: 600_000,
   oldReceiveKeyMs: 600_000,
-  // Only a proven peer gets more than one exchange.
+  // This limit can be high, because a link allows an unproven peer only one exchange.
   attemptsPerSecond: 1000,
 };
 
@@ -39,7 +39,10 @@ export class Standing {
   readonly #keeper: Keeper;
   /** The credentials that the last check has seen. */
   #seen: Identity;
-  /** The peer's issuer. It stays if the program removes it, so a wrong file cuts no link. */
+  /**
+   * The peer's issuer. The link keeps it even if the program removes it from its list, so a wrong
+   * file ends no link.
+   */
   #authority: Issued;
   /** On the clock of `performance.now`. */
   #replaceAtMs = Infinity;
@@ -55,7 +58,10 @@ export class Standing {
     this.#replaceAtMs = performance.now() + pauseMs;
   }
 
-  /** Makes the link's channel. This object judges its certificates, not the strict reader. */
+  /**
+   * Makes the link's channel. The channel lets this object check the peer's certificates, because
+   * its own reader accepts only those of Sealane's services.
+   */
   createChannel({ rekeyAfterMs, requirePostQuantum }: Settings): ChannelEnd {
     const keyOf = (der: Uint8Array): PublicKey => this.#keyOf(der);
     const options = {

@@ -172,12 +172,12 @@ describe("files from OpenSSL", () => {
 
   beforeAll(async () => {
     cwd = mkdtempSync(join(tmpdir(), "sealane-connection-"));
-    const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
-    execFileSync("sh", ["-ec", /```sh\n(openssl.*?)```/s.exec(readme)?.[1] ?? "false"], { cwd, stdio: "pipe" });
+    const page = readFileSync(new URL("../../../../docs/spec/connection.md", import.meta.url), "utf8");
+    execFileSync("sh", ["-ec", /```sh\n(openssl.*?)```/s.exec(page)?.[1] ?? "false"], { cwd, stdio: "pipe" });
   });
   afterAll(() => rmSync(cwd, { recursive: true }));
 
-  test("the README's commands work, and so do other curves, forms and names", async () => {
+  test("the specification's commands work, and so do other curves, forms and names", async () => {
     const { port, accepted } = await startListener({ credentials: filesOf("server"), peer: ["a", "b.example", "c"] });
     issue("a", `${newKey("a", "P-384")} -passout pass:sesame`);
     expect((await errorOf(dial(port, { credentials: filesOf("a") }))).message).toContain("`passphrase`");

@@ -18,7 +18,7 @@ export class Configurations {
    * nodes are in ascending order. The first one is committed, the others are pending.
    */
   #list: Configuration[];
-  /** All nodes in the list. Undefined after a change, until somebody asks. */
+  /** All nodes in the list. This is a cache, and each change clears it. */
   #nodes: readonly NodeId[] | undefined;
 
   constructor(list: readonly Configuration[] = []) {
@@ -104,7 +104,7 @@ export class Configurations {
   /**
    * The highest seqno that a majority of every configuration has reached. Undefined if there is no
    * configuration.
-   * @param reached - How far a node has come, or 0 if that is unknown.
+   * @param reached - Returns the last seqno that a node holds, or 0 if that is unknown.
    */
   agreedSeqno(reached: (node: NodeId) => Seqno): Seqno | undefined {
     let agreed: Seqno | undefined;

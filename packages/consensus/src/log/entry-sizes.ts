@@ -5,7 +5,7 @@
  * message.
  *
  * Sizes are forgotten when entries are committed and far behind, so they take no more memory in a
- * longer log. The owner then tells them again when it loads those entries.
+ * longer log. The owner reports them again when it loads those entries.
  */
 import { type Seqno, seqno } from "@sealane/wire";
 
@@ -17,7 +17,10 @@ export class EntrySizes {
   #base: Seqno;
   /** The total at `#base`. */
   #baseTotal = 0;
-  /** Element i is the total at entry `#base + 1 + i`. Only differences mean something. */
+  /**
+   * Element i is the total at entry `#base + 1 + i`. Only the difference of two totals has a
+   * meaning.
+   */
   #totals: number[] = [];
 
   constructor(lastSeqno: Seqno = seqno(0), bytes: readonly number[] = []) {

@@ -160,7 +160,8 @@ export class Log {
     const released: Released[] = [];
     let configurationDropped = false;
     for (let next = this.configurations.next; next !== undefined && next.seqno <= to; next = this.configurations.next) {
-      // A node can leave, come back and leave again. A second entry is about removals before it.
+      // A node can leave, come back and leave again. So the second entry of a removal applies only
+      // to the removals that precede it.
       released.push(this.removedNodes.commit(seqno(next.seqno - 1)));
       this.removedNodes.reconfigure(this.configurations.commit(next.seqno) ?? [], next.nodes);
       configurationDropped = true;

@@ -8,7 +8,7 @@ import type { NodeId, Seqno } from "@sealane/wire";
 import type { SecondEntry } from "../interface.js";
 import { ascending } from "./configurations.js";
 
-/** What second entries say about nodes. */
+/** The nodes that the second entries of removals have retired, or have kept as spares. */
 export type Released = Omit<SecondEntry, "seqno">;
 
 const NOBODY: Released = { retired: [], spares: [] };

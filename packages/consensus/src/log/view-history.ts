@@ -79,7 +79,7 @@ export class ViewHistory {
   #indexAt(seqno: Seqno): number {
     let low = 0;
     let high = this.#starts.length;
-    // Most questions are about the newest view.
+    // Most lookups are for the newest view.
     if (seqno >= (this.#starts.at(-1)?.seqno ?? 0)) return high - 1;
     while (low < high) {
       const middle = (low + high) >>> 1;

@@ -9,7 +9,7 @@ import { BatchSize } from "./batch-size.js";
 import type { PeerProgress, Round } from "./peers.js";
 import { SendWindow } from "./send-window.js";
 
-/** A load waits until this part of the window is free, because many small reads are slow. */
+/** A load waits until this fraction of the window is free, because many small reads are slow. */
 const LOAD_FRACTION_MIN = 1 / 4;
 
 export interface SenderLimits {
@@ -21,7 +21,7 @@ export interface SenderLimits {
    * The most bytes of entries sent to a peer but not acknowledged. The last message may exceed it.
    */
   readonly inFlightBytesMax: number;
-  /** Without it, the owner can attach every entry at once. */
+  /** Without this function, the owner can attach every entry at once. */
   readonly isInMemory?: (seqno: Seqno) => boolean;
 }
 
@@ -89,7 +89,8 @@ export class AppendSender {
     const bytesMax = this.#room(peer);
     if (bytesMax < LOAD_FRACTION_MIN * this.#capacity(window) || !this.#needsLoad(from)) return undefined;
     window.load = ++this.#lastToken;
-    // Under writes, a load that ended where the memory begins would never reach it.
+    // The load may include entries that are in memory now. New writes keep pushing old entries out
+    // of memory, so a peer would never catch up if each load stopped there.
     return { token: window.load, from, through: from > commitSeqno ? lastSeqno : commitSeqno, bytesMax };
   }
 

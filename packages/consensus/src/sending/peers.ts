@@ -12,7 +12,10 @@ export interface PeerProgress {
   sentSeqno: Seqno;
   /** The last entry that the node has acknowledged in this view. */
   matchSeqno: Seqno;
-  /** When the node last answered, or this node became primary, plus this node's stalls since. */
+  /**
+   * When the peer last answered, or when this node became primary. A stall of this node moves the
+   * time forward, so that the stall does not count as the peer's silence.
+   */
   lastAckMs: number;
   /** The last round that the node has confirmed in this view. */
   round: Round | undefined;
@@ -21,8 +24,8 @@ export interface PeerProgress {
 }
 
 /**
- * A question to all peers whether this node still leads (docs/spec/consensus.md §7.6). View and
- * number together name a round, because no node leads a view twice.
+ * In a round, the primary asks all peers whether it still leads (docs/spec/consensus.md §7.6). View
+ * and number together name a round, because no node leads a view twice.
  */
 export interface Round {
   /** 1 for the first round of a view. */
@@ -70,7 +73,7 @@ export class Peers {
     return known;
   }
 
-  /** Takes back time in which this node could not have heard an answer. */
+  /** Extends the timeouts by a time in which this node could not have heard an answer. */
   postponeAckTimers(byMs: number): void {
     for (const record of this.#records.values()) record.lastAckMs += byMs;
   }

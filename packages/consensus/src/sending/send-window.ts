@@ -12,12 +12,17 @@
  */
 import type { Seqno } from "@sealane/wire";
 
-/** Fewer refusals at one place may only be lost messages. */
+/**
+ * The window pauses only after this many refusals at one seqno. Lost messages can explain fewer.
+ */
 const REFUSALS_MIN = 3;
-/** A peer that is well again waits for at most this many heartbeats. */
+/** A peer that accepts entries again waits for at most this many heartbeats. */
 const PAUSE_HEARTBEATS_MAX = 64;
 
-/** The peer has refused one of the entries in `(after, through]`, so many times in a row. */
+/**
+ * The peer has refused one of the entries in `(after, through]`, and this counts how often it did
+ * so in a row.
+ */
 interface Refusals {
   readonly after: Seqno;
   readonly through: Seqno;
@@ -35,7 +40,7 @@ export class SendWindow {
   #flights: Flight[] = [];
   /** Invariant: the sum of the bytes in `#flights`. */
   #bytes = 0;
-  /** While probing: the last entry that was sent before. */
+  /** The last entry that was sent before the current probe began. */
   #interruptedAt: Seqno | undefined;
   /** Where the last probe began. */
   #probedAt: Seqno | undefined;

@@ -7,7 +7,9 @@
  * evidence may be wrong, or the network and the disks may be slower than the pauses.
  */
 
-/** A turn is this part of a heartbeat. That is enough for a pre-vote and its answer. */
+/**
+ * A heartbeat is divided into this many turns. One turn is enough for a pre-vote and its answer.
+ */
 const TURNS_PER_HEARTBEAT = 5;
 /** An election gets this many turns, because the candidate and its voters wait for their disks. */
 const ELECTION_TURNS = 10;
@@ -43,7 +45,7 @@ export class CrashSchedule {
     this.#dueMs = fromMs + place * this.#turnMs;
   }
 
-  /** There is a primary again. */
+  /** Call this when the service has a primary again. */
   end(): void {
     this.#dueMs = Number.POSITIVE_INFINITY;
   }

@@ -27,7 +27,7 @@ export class ElectionTimer {
     this.#zeroMs = nowMs;
   }
 
-  /** Takes back time that should not count. */
+  /** Extends the timeout by a time that should not count. */
   postpone(byMs: number): void {
     this.#zeroMs += byMs;
   }

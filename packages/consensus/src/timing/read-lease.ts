@@ -57,17 +57,22 @@ export class ReadLease {
     this.#promisedUntilMs.clear();
   }
 
-  /** Whether a peer with the options of this node still refuses votes after such a round. */
+  /**
+   * Whether a peer that confirmed a round from `startedMs` still refuses votes. This assumes that
+   * the peer has the same options as this node.
+   */
   covers(startedMs: number, nowMs: number): boolean {
     return nowMs - startedMs < this.#onSlowClock(this.#refusesMs);
   }
 
-  /** Whether the peer has said that it still refuses votes, or need not say so. */
+  /**
+   * Whether the peer's promise to refuse votes still holds. Always true without `needsPromises`.
+   */
   isPromised(node: NodeId, nowMs: number): boolean {
     return !this.#needsPromises || nowMs < (this.#promisedUntilMs.get(node) ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** The least that this node's clock counts during a true time. */
+  /** The least time that this node's clock can show when `trueMs` have really passed. */
   #onSlowClock(trueMs: number): number {
     return Math.max(0, trueMs * (1 - this.#clockDriftMax) - this.#clockStepMs);
   }

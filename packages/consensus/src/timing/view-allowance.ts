@@ -39,8 +39,8 @@ export function reachOf(from: View): View {
 
 export class ViewAllowance {
   /**
-   * Steps have come back since this time. It is in the future if the replica has used more steps
-   * than it had.
+   * The time at which the allowance had no steps left. It is in the future if the replica has used
+   * more steps than it had.
    */
   #emptyMs = Number.NEGATIVE_INFINITY;
   /** When the replica last refused a view. */

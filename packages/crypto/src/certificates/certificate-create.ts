@@ -138,7 +138,8 @@ export function endorseService(
     times: options,
     extensions: [
       ...authorityExtensions(options.pathLength),
-      // TLS clients ask for serverAuth in the whole chain. Receipts are about the time of a write.
+      // TLS clients require serverAuth in the whole chain, so leaving it out bars the key from TLS.
+      // Receipts of earlier writes still verify.
       ...(options.notForTls ? [purposes(PURPOSE.timeStamping)] : []),
       ...keyIdentifiers(subjectKeyId ?? keyId(suite, publicKey), issuer.subjectKeyId),
     ],

@@ -24,7 +24,10 @@ export function checkSize(der: Uint8Array): void {
   throw new CertificateError("too-large", { rule: `it must have at most ${CERTIFICATE_BYTES_MAX} bytes` });
 }
 
-/** Reads one field. A refusal gets this rule, unless it has a closer one. */
+/**
+ * Reads one field. If `read` refuses it, the error gets this rule, unless it already has a more
+ * specific one.
+ */
 export function field<T>(rule: string, read: () => T): T {
   try {
     return read();

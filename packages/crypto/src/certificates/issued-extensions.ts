@@ -53,9 +53,9 @@ export function readExtensions(explicit: DerReader, found: Extensions): void {
 }
 
 interface KnownExtension {
-  /** As OpenSSL names it. */
+  /** The name that OpenSSL uses for the extension. */
   readonly name: string;
-  /** An extension without it restricts nothing here. */
+  /** An extension without this function is accepted and ignored. */
   readonly read?: (value: DerReader, found: Extensions) => void;
 }
 

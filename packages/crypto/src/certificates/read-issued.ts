@@ -117,7 +117,8 @@ function readFields(der: Uint8Array): Issued {
   const found: Extensions = {
     hosts: [],
     otherNames: [],
-    // Version 1 has no extensions, so a root is known only by naming itself as its issuer.
+    // Version 1 has no extensions, so a certificate counts as a root if it names itself as its
+    // issuer.
     isCa: version === 1 && subject === issuer,
     keyUsage: undefined,
     isForConnections: true,
@@ -147,7 +148,10 @@ function readScheme(algorithm: DerReader): SignatureScheme | undefined {
   return hash ? { key: "rsa-pss", hash } : undefined;
 }
 
-/** RFC 5280 §7.1: the type of a string, its case and its spaces make no other name. */
+/**
+ * RFC 5280 §7.1: two names are equal if they differ only in the type, case or spaces of their
+ * strings.
+ */
 function readName(rdns: DerReader): { readonly whole: string; readonly commonNames: string[] } {
   const commonNames: string[] = [];
   const parts: string[][] = [];

@@ -19,7 +19,7 @@ export function sequence(...elements: readonly Uint8Array[]): Uint8Array {
 /** @param value - A whole number, not negative. */
 export function integer(value: number): Uint8Array {
   const bytes = digits(value, 256);
-  // A first bit of 1 would be a sign.
+  // A first bit of 1 would make the number negative.
   return element(INTEGER, Uint8Array.from((bytes[0] ?? 0) < 0x80 ? bytes : [0, ...bytes]));
 }
 

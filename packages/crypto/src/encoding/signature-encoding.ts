@@ -1,7 +1,7 @@
 /**
  * Converts ECDSA signatures between raw r ‖ s (IEEE P1363) and the DER ECDSA-Sig-Value of RFC 3279
- * §2.2.3. Every node does this for every signature, and a library's way through `bigint` takes a
- * tenth as long as the verification. A test compares the two.
+ * §2.2.3. Every node does this for every signature, and a library that converts through `bigint`
+ * would add a tenth to the time of a verification. A test compares this code with such a library.
  */
 
 import { CryptoError } from "../errors.js";
@@ -25,7 +25,7 @@ export function signatureToDer(raw: Uint8Array): Uint8Array {
     if (!isScalar(raw, at, facts)) throw new CryptoError("bad-signature", "signature");
     let first = at;
     while (raw[first] === 0) first++;
-    // A first bit of 1 would be a sign.
+    // A first bit of 1 would make the number negative.
     const padding = (raw[first] ?? 0) >> 7;
     der.push(INTEGER, padding + at + fieldBytes - first);
     if (padding === 1) der.push(0);
@@ -52,7 +52,7 @@ export function signatureFromDer(der: Uint8Array, curve: Curve): Uint8Array {
     const isPadded = der[at + 2] === 0;
     const first = at + (isPadded ? 3 : 2);
     isValid &&= der[at] === INTEGER && first < end && end - first <= fieldBytes;
-    // A zero stands in front only of a first bit of 1, and always there.
+    // A leading zero byte is required before a first bit of 1, and is forbidden elsewhere.
     isValid &&= isPadded === (der[first] ?? 0) >= 0x80;
     for (let index = first; isValid && index < end; index++) raw[start + fieldBytes - end + index] = der[index] ?? 0;
     isValid &&= isScalar(raw, start, facts);

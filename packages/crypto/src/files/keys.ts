@@ -122,7 +122,8 @@ function signingKey(key: KeyObject): KeyObject {
   if (!CURVES.includes(key.asymmetricKeyDetails?.namedCurve ?? "")) {
     throw new InputError("wrong-kind", `its key is ${kindOf(key)}, but a member signs with a key on P-384 or P-256`);
   }
-  // A JWK has only the numbers. So this drops compressed points and explicit curve parameters.
+  // A JWK holds only the numbers of a key. So converting to it drops compressed points and explicit
+  // curve parameters.
   const create = key.type === "private" ? createPrivateKey : createPublicKey;
   const plain = orUndefined(() => create({ key: key.export({ format: "jwk" }), format: "jwk" }));
   if (plain === undefined) throw new InputError("damaged", "its key is damaged. Copy it again");

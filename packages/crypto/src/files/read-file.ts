@@ -35,7 +35,9 @@ export function systemCode(error: unknown): unknown {
   return typeof error === "object" && error !== null && "code" in error ? error.code : undefined;
 }
 
-/** A path in quotes for a message, unless a key or a token may stand in its place. */
+/**
+ * Quotes a path for a message. It hides the text if that may be a key or a token instead of a path.
+ */
 export function shownPath(path: string): string {
   const mayBeRandom = /^[\w+][\w+/=-]{31,}\s*$/.test(path) && /\d/.test(path);
   return mayBeRandom || looksLikeKey(path) ? "(not shown, because it looks like a key)" : `"${path}"`;

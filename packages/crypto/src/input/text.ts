@@ -1,7 +1,8 @@
 /**
  * Decodes text as editors and shells save it: UTF-8 or UTF-16, with or without a byte order mark.
- * It never guesses a code page such as Windows-1252, because a wrong guess would change letters in
- * silence. Line ends stay as they are, since they can be data, as in a cell of a CSV file.
+ * It never guesses a code page such as Windows-1252, because a wrong guess would change letters
+ * without a warning. Line ends stay as they are, since they can be data, as in a cell of a CSV
+ * file.
  */
 import { concat } from "../bytes.js";
 import { InputError } from "./errors.js";
@@ -42,7 +43,8 @@ export async function* decodeTextStream(chunks: AsyncIterable<Uint8Array>): Asyn
   }
   for await (const chunk of chunks) {
     rest = concat([rest, chunk]);
-    // A short line from a pipe must not wait for more. Only a mark or a zero needs a longer look.
+    // A short line from a pipe must not wait for more. More bytes are needed only after a byte
+    // order mark or a zero.
     const isPlain = rest.length >= 2 && rest.subarray(0, 2).every((byte) => byte > 0 && byte < 0xfe);
     if (encoding === undefined && rest.length < HEAD_BYTES && !isPlain) continue;
     encoding ??= encodingOf(rest);

@@ -5,7 +5,7 @@ import { checkMlKemKey, type MlKem, mlKemKeyPair } from "./ml-kem.js";
 /** The SubjectPublicKeyInfo of a key, up to its raw bytes. */
 const SPKI_HEAD = Buffer.from("30820632300b06096086480165030404030382062100", "hex");
 
-/** Other runtimes may lack them, so an import by name could fail. */
+/** Other runtimes may lack these functions, so an import by name could fail. */
 type KemFunctions = Pick<typeof import("node:crypto"), "generateKeyPairSync" | "encapsulate" | "decapsulate">;
 
 let tried: { readonly mlKem: MlKem | undefined } | undefined;

@@ -38,7 +38,7 @@ export class MemoryEndpoint implements Transport {
   readonly #self: NodeId;
   readonly #onLink: LinkObserver;
   readonly #bufferBytesMax: number;
-  /** Undefined values belong to peers that were removed. */
+  /** A peer that was removed has the value undefined. */
   readonly #addresses = new Map<NodeId, string | undefined>();
   readonly #connections = new Map<NodeId, number>();
   #lastConnection = 0;

@@ -112,7 +112,9 @@ interface InFlight {
 /** The receiver of `link` tries to connect to its sender, and is refused. */
 interface Refusal {
   readonly link: DirectedLink;
-  /** The transport that tries. One that has replaced it hears nothing. */
+  /**
+   * The transport that dials. If a new transport has taken its id since, the refusal is dropped.
+   */
   readonly dialler: MemoryEndpoint;
 }
 
@@ -414,7 +416,10 @@ class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
   }
 }
 
-/** No message starts with this value, so code that reads a payload too late fails. */
+/**
+ * No message starts with this value, so code that reads a payload after its handler has returned
+ * fails.
+ */
 const SCRUB_BYTE = 0xdb;
 
 function pairKey(from: NodeId, to: NodeId): string {

@@ -24,8 +24,9 @@ export const TCP_KEEPALIVE_MS = 10_000;
 /** A peer that sends link frames is gone when nothing has arrived for this many ticks. */
 const SILENT_TICKS_MAX = 5;
 /**
- * An accepted connection without proof must complete a frame within this many ticks. A dialled one
- * must get a byte within as many, because a proxy may have swallowed all that it has sent.
+ * An accepted connection without proof must complete a frame within this many ticks. A dialled
+ * connection must receive a byte within the same time, because a proxy may have dropped everything
+ * that it has sent.
  */
 const UNPROVEN_SILENT_TICKS_MAX = 10;
 /**

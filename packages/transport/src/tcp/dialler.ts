@@ -31,7 +31,7 @@ export class Dialler {
   readonly #peer: NodeId;
   readonly #host: PeerHost;
   readonly #onDial: () => void;
-  /** Undefined: do not dial. */
+  /** Without an address, the dialler does nothing. */
   #address: Address | undefined;
   /** Invariant: while there is an address, either a connection exists or the timer runs. */
   #connection: Connection | undefined;

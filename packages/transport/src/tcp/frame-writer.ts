@@ -92,7 +92,7 @@ export class FrameWriter {
     this.#chunks = [];
     this.#chunkSlabs = [];
     this.#queuedBytes = 0;
-    // Writes finish in order, so the last one is enough.
+    // Writes finish in order, so only the last one needs a callback.
     const done = (error?: Error | null): void => this.#release(slabs, error);
     const last = chunks.length - 1;
     if (last > 0) this.#socket.cork();

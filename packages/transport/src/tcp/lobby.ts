@@ -11,15 +11,15 @@
 import type { NodeId } from "@sealane/wire";
 
 export interface Visitor {
-  /** As `remoteNetwork` returns it. */
+  /** The remote address, in the form that `remoteNetwork` returns. */
   readonly remoteNetwork: string;
-  /** Claimed by the first frame. */
+  /** The id that the first frame has claimed. */
   readonly peer: NodeId | undefined;
 }
 
 export interface LobbyLimits {
   readonly total: number;
-  /** From one remote address, for IPv6 from one /64. */
+  /** The most connections from one remote address. An IPv6 /64 network counts as one address. */
   readonly perNetwork: number;
   readonly perPeer: number;
 }
@@ -30,7 +30,7 @@ export const LOBBY_LIMITS: LobbyLimits = { total: 64, perNetwork: 16, perPeer: 4
 export class Lobby<T extends Visitor> {
   readonly #limits: LobbyLimits;
   readonly #isKnown: (network: string) => boolean;
-  /** In order of arrival. */
+  /** The oldest connection comes first. */
   readonly #visitors = new Set<T>();
 
   /** @param isKnown - Says whether a peer is expected to connect from a network. */

@@ -12,8 +12,9 @@ import { chooseConnection, PROBATION_TICKS } from "./route.js";
  */
 const WAITING_BYTES_MAX = 1024 * 1024;
 /**
- * The peer's own connection must end within this many ticks after its address has begun to refuse.
- * If it lasts longer, the peer runs, and only the way to its address is broken.
+ * When a peer's address refuses connections, the peer counts as down only if the connection that it
+ * made ends within this many ticks. If that connection lasts longer, the peer is running, and only
+ * the route to its address is broken.
  */
 const REFUSAL_TICKS = 2;
 

@@ -245,7 +245,9 @@ class Links implements TcpTransport, PeerHost {
     this.#toFlush.add(connection);
   }
 
-  /** The handler runs later, so that neither its error nor its calls meet a half-closed peer. */
+  /**
+   * The handler runs later, when the peer is fully closed. So it may throw, or call the transport.
+   */
   notifyDown(peer: NodeId): void {
     queueMicrotask(() => {
       if (this.#closing === undefined) this.settings.onPeerDown?.(peer);

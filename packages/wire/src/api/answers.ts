@@ -20,7 +20,7 @@ export const ERROR_MESSAGE_CHARS_MAX = 1_000;
 
 const TxStatus = oneOf("unknown", "pending", "committed", "invalid");
 /**
- * `invalid` is final: another transaction was committed at this position. `unknown` can still
+ * `invalid` is final: another transaction was committed at this seqno. `unknown` can still
  * become any other status.
  */
 export type TxStatus = TypeOf<typeof TxStatus>;

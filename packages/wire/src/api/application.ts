@@ -46,7 +46,7 @@ export interface HistoryRange {
   readonly consistency?: "linearizable" | "serializable" | undefined;
   /** With `true`, each item has its `time`, unless its entry is from before formats 3. */
   readonly times?: "true" | "false" | undefined;
-  /** A position, or the id of a transaction. The page begins after it, if the ledger has it. */
+  /** A cursor, or the id of a transaction. The page begins after it, if the ledger has it. */
   readonly after?: string | undefined;
   /** With `true`, the page and each item have their `position`. */
   readonly positions?: "true" | "false" | undefined;
@@ -67,7 +67,10 @@ interface Item {
    * that migration, and not today's type.
    */
   readonly before?: string;
-  /** No codec is known to fit. So each value is `{ stored: content }`, and each key is content. */
+  /**
+   * The node knows no codec for this entry. So it shows the stored form: each value is `{ stored:
+   * content }`, and each key is its stored content.
+   */
   readonly stored?: true;
 }
 
@@ -91,7 +94,7 @@ interface MapChange<Key, Value> extends Item {
 export interface KeyChangeAt<Value> {
   readonly change: KeyChange<Value> | null;
   /**
-   * Comes without a change, if this migration has changed the map later. The value may have had
+   * Set if there is no change, but this migration has changed the map later. The value may have had
    * another key, or have been in another map.
    */
   readonly before?: string;

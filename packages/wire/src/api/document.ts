@@ -81,7 +81,7 @@ export const TxIdText = text(32, passes(parseTxId), 'expected a transaction id, 
 /** A SHA-256 hash in hex. The id of a member or a service is the hash of its public key. */
 export const Sha256Text = text(64, isNodeId, "expected 64 lower-case hex digits");
 
-// The checks are those of the types.
+// These casts are safe, because each shape makes the checks of its branded type.
 export const NodeIdText = Sha256Text as Shape<NodeId>;
 export const ViewNumber = integer(0, VIEW_MAX) as Shape<View>;
 export const SeqnoNumber = integer() as Shape<Seqno>;

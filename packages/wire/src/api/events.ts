@@ -28,7 +28,10 @@ const EventsPage = knownFields({
     knownFields({
       key: Key,
       value: optional(json),
-      /** Such an event has no value here. The history of its record has the first one. */
+      /**
+       * Set if the event's record was changed later. The event then has no value here, and the
+       * history of its record has the original value.
+       */
       isChanged: optional(oneOf(true)),
       caller: optional(text(CALLER_CHARS_MAX)),
       isProgramsWord: optional(oneOf(true)),
@@ -42,7 +45,7 @@ const EventsPage = knownFields({
   next: nullable(Key),
   /** No event has ever had this prefix. */
   isUnknownLog: optional(oneOf(true)),
-  /** Each lies after the first `index` events of this page. */
+  /** The restores within this page. Each happened after the first `index` events. */
   restores: optional(list(knownFields({ txId: TxIdText, from: Time, to: Time, index: integer(0) }), EVENTS_PAGE_MAX)),
 });
 

@@ -24,8 +24,8 @@ export interface GatheredCall {
 }
 
 /**
- * What a request of its own would have got: the status, and the JSON text. If `lacksTxId` is true,
- * the text lacks its last member, which is the `txId` of the whole answer.
+ * The answer that the call would have got as a separate request: the status, and the JSON text. If
+ * `lacksTxId` is true, the text lacks its last member, which is the `txId` of the whole answer.
  */
 export type GatheredOutcome = readonly [status: number, text: string, lacksTxId: boolean];
 
@@ -33,7 +33,8 @@ export interface GatheredAnswer {
   /** Most calls have the same outcome, so each stands here once. */
   readonly outcomes: readonly GatheredOutcome[];
   /**
-   * For each call, the index of its outcome. With -1, it has had no effect, and must come again.
+   * For each call, the index of its outcome. -1 means that the call has had no effect, and the
+   * client must send it again.
    */
   readonly calls: readonly number[];
 }
@@ -78,7 +79,7 @@ export function decodeGathered(bytes: Uint8Array): readonly GatheredCall[] {
   return calls;
 }
 
-/** @throws {WireError} `malformed` unless it answers so many calls. */
+/** @throws {WireError} `malformed` unless the answer has an outcome for each call. */
 export function parseGatheredAnswer(value: unknown, count: number): GatheredAnswer & { readonly txId: string } {
   const { outcomes, calls, txId } = fieldsOf(value);
   const isOutcome = (each: unknown): boolean =>

@@ -47,8 +47,8 @@ const GovernanceAction = variant("type", {
    */
   "trust-node": { nodeId: NodeIdText, host: HostText },
   /**
-   * The same, but the node is a spare: it counts for no majority until it takes the place of
-   * another node. A member of the configuration leaves it.
+   * Admits a node as a spare: it counts for no majority until it takes the place of
+   * another node. If the node is a voter, it leaves the configuration.
    */
   "trust-spare": { nodeId: NodeIdText, host: HostText },
   "remove-node": { nodeId: NodeIdText },
@@ -111,7 +111,9 @@ const GovernanceState = object({
   members: list(object({ id: Sha256Text, hasShare: boolean }), MEMBERS_MAX),
   /** How many members together can recover the ledger secrets. Null if no member has a share. */
   recoveryThreshold: nullable(integer(1)),
-  /** The actions that are not decided yet, the latest first. Some of their votes may be over. */
+  /**
+   * The actions that are not decided yet, the latest first. Some of their ballots may have expired.
+   */
   open: list(
     object({
       action: GovernanceAction,

@@ -1,5 +1,5 @@
 /**
- * Pages of past changes: `GET /tx`, `GET /tx/:txId/entry`, and the history of one key, such as `GET
+ * Pages of history: `GET /tx`, `GET /tx/:txId/entry`, and the history of one key, such as `GET
  * /records/:key/history`. A page covers the seqnos from `from` to `to`. If `next` is a seqno,
  * request the next page from there.
  */
@@ -17,7 +17,10 @@ const CALLER_CHARS_MAX = 1_024;
 export const SHOWN_ENTRY_BYTES_MAX = 4 * 1_048_576;
 
 const NO_BYTES = new Uint8Array();
-/** A later request can continue after it. A node sends it only if it is asked for `positions`. */
+/**
+ * A cursor, after which a later request can continue. A node sends it only if it is asked for
+ * `positions`.
+ */
 const position = optional(text(64));
 const Count = integer();
 const Bytes = base64Bytes(SHOWN_ENTRY_BYTES_MAX);
@@ -70,7 +73,10 @@ const range = {
   next: nullable(SeqnoNumber),
   /** The newest entry that the page covers. */
   position,
-  /** Comes with `position`, if a recovery may have replaced the entries before a bare `from`. */
+  /**
+   * Set beside `position` if the request had only a seqno in `from`, and a recovery may have
+   * replaced the entries before it.
+   */
   recoveredAfter: optional(TxIdText),
 };
 
@@ -84,7 +90,10 @@ const time = optional(text(40, (given) => /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+
 const form = {
   /** The migration that has changed the map since. The change has the form from before it. */
   before: optional(text(NAME_CHARS_MAX)),
-  /** No codec is known to fit. So each value is `{ stored: content }`, and each key is content. */
+  /**
+   * The node knows no codec for this entry. So it shows the stored form: each value is `{ stored:
+   * content }`, and each key is its stored content.
+   */
   stored: optional(oneOf(true)),
   /** Only `/node/maps` sends the record of the entry's codecs, if it is asked for them. */
   codecs: optional(json),

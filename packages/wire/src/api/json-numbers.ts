@@ -96,8 +96,9 @@ export function parseJsonNumbers(text: string, read: NumberReader): unknown {
 }
 
 /**
- * A mark is a string where the first value has a number. So no string can pass for one. The search
- * has a list of its own, because deep nesting would overflow the stack.
+ * Puts the exact numbers back. `marked` has a string wherever `value` has a rounded number, so a
+ * real string is never mistaken for a mark. The search is not recursive, because deep nesting would
+ * overflow the stack.
  */
 function restore(value: unknown, marked: unknown, kept: readonly unknown[]): unknown {
   const root = [value];

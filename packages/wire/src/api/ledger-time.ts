@@ -1,8 +1,8 @@
-/** How the ledger's time stands to the clocks (docs/guarantees.md#clocks). */
+/** How far the ledger's time differs from the clocks (docs/guarantees.md#clocks). */
 import { documentParser, type Parser } from "./document.js";
 import { integer, openObject, type TypeOf } from "./shape.js";
 
-/** A comparison of clocks is right within some seconds. */
+/** Comparing clocks has an error of some seconds, so a smaller difference causes no warning. */
 const DIFFER_MS_MAX = 10_000;
 const MANUAL = 'See "When the ledger\'s time is wrong" in the manual, under disasters';
 const UNITS = [

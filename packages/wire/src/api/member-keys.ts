@@ -1,4 +1,4 @@
-/** The keys of the members, which each member compares with her own. */
+/** The keys of the members, so that each member can check their own. */
 import { documentParser, type Parser, Sha256Text, TxIdText } from "./document.js";
 import { MEMBERS_MAX } from "./governance.js";
 import { integer, list, nullable, object, type TypeOf } from "./shape.js";

@@ -66,19 +66,20 @@ const PastState = openObject({
       NODES_MAX,
     ),
   ),
-  /** The same as in the state of the primary. */
+  /** The nodes that writes wait for, as in the state of the primary. */
   waitsFor: optional(list(NodeIdText, NODES_MAX)),
 });
 export type PastState = TypeOf<typeof PastState>;
 
 export const parseHolding: Parser<Holding> = documentParser("holding of a node", Holding);
-export const parsePastState: Parser<PastState> = documentParser("state of the past", PastState);
+export const parsePastState: Parser<PastState> = documentParser("state of the history", PastState);
 
 /**
- * @param without - A node that does not count, because it will leave. Then late nodes do not count
- * either, because their ledgers may end before those of the others begin. Nor do damaged nodes.
- * @returns the first entry that a node which answers has. 1 means that the past is whole. Undefined
- * if no such node has said what it holds.
+ * @param without - A node that does not count, because it will leave. Then lagging nodes do not
+ * count either, because their ledgers may end before those of the others begin. Nor do damaged
+ * nodes.
+ * @returns the first entry that a node which answers has. 1 means that the history is complete.
+ * Undefined if no such node has said what it holds.
  */
 export function firstHeld({ nodes, late = [] }: PastState, without?: string): number | undefined {
   const doubtful = [...late, ...nodes.filter(({ holds }) => holds?.damaged)];

@@ -1,15 +1,15 @@
 /**
- * A reader's place in the ledger (docs/reference/api.md#continue-later). After a restore, new
- * transactions can get the ids of lost ones. But each restore gives the service a new key. So a
- * position is the id of a transaction, and the beginning of the id that the service had then, as in
- * `2.17-5f0c61d2a9b47e38`.
+ * A reader's cursor in the ledger, which the API calls `position`
+ * (docs/reference/api.md#continue-later). After a restore, new transactions can get the ids of lost
+ * ones. But each restore gives the service a new key. So a cursor is the id of a transaction, and
+ * the beginning of the id that the service had then, as in `2.17-5f0c61d2a9b47e38`.
  */
 import { WireError } from "../base/errors.js";
 import { formatTxId, parseTxId, type TxId } from "../base/ids.js";
 
 /**
- * This header has a position that the ledger must contain, or `none`. It also asks for the
- * positions of a page. Nodes of 0.3.0 ignore it, whereas they may refuse a new parameter.
+ * This header has a cursor that the ledger must contain, or `none`. It also asks for the cursors of
+ * a page. Nodes of 0.3.0 ignore it, whereas they may refuse a new parameter.
  */
 export const READ_AFTER = "read-after";
 const SERVICE_CHARS = 16;
@@ -26,7 +26,7 @@ export function formatPosition(txId: TxId, serviceId: string): string {
   return `${formatTxId(txId)}-${serviceId.slice(0, SERVICE_CHARS)}`;
 }
 
-/** Reads a position, or the id of a transaction. @throws {WireError} for any other text. */
+/** Reads a cursor, or the id of a transaction. @throws {WireError} for any other text. */
 export function parsePosition(text: string): Position {
   const [, id = "", service] = POSITION.exec(text) ?? [];
   const txId = parseTxId(id);

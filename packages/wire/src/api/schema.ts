@@ -48,7 +48,7 @@ export interface SchemaIssue {
 export function applySchema<Output>(schema: Schema<unknown, Output>, value: unknown, what: string): Output {
   const result = schemaResult(schema, value);
   if (result instanceof Promise) {
-    result.catch(() => {}); // its error would end the process, and the one below replaces it
+    result.catch(() => {}); // an unhandled rejection would end the process
     throw new TypeError(`the schema of the ${what} throws or is asynchronous: use one that checks at once`);
   }
   if (result.issues === undefined) return result.value;

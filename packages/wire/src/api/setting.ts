@@ -13,12 +13,12 @@ const SCHEME = "sealane://";
 const FORM = `It has the form ${SCHEME}KEY@HOST:PORT/FINGERPRINT. Copy it again, as one line`;
 /** A client takes this many URLs. */
 const ADDRESSES_MAX = 64;
-/** `sealane user add` takes the same characters, and no longer key. */
+/** `sealane user add` accepts the same characters and the same length. */
 const KEY = /^[!-~]{1,255}$/;
 const FINGERPRINT = /^[0-9a-f]{64}$/i;
 /** `docker run --env-file` keeps the quotes of a value. */
 const QUOTED = /^(["'`])(.*)\1$/s;
-/** A setting keeps one of these when a function for paths or URLs has changed it. */
+/** These patterns still match a setting after a function for paths or URLs has mangled it. */
 const TRACES = /sealane:\/\/|sealane:[/\\][^/\\]*@|@[^/\\@]*:\d+[/\\][0-9a-f]{64}/i;
 
 export interface Setting {

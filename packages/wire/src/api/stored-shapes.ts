@@ -1,7 +1,7 @@
 /**
- * The shapes with which a node reads its own tables and files. What holds such a value bounds its
- * size already. A program that opens a ledger loads them all, and a schema library would take
- * longer to load than the ledger.
+ * The shapes with which a node reads its own tables and files. They need no size limits, because
+ * the table or file has one. Every program that opens a ledger loads these shapes, and a schema
+ * library would take longer to load than the ledger.
  */
 import type { Schema } from "./schema.js";
 import { fieldsIn, integer, list, Misfit, type Shape, text, within } from "./shape.js";
@@ -71,7 +71,7 @@ export function either<A, B>(first: Shape<A>, second: Shape<B>): Shape<A | B> {
 
 /**
  * Makes a schema for an endpoint.
- * @param described - The same as JSON Schema, for OpenAPI.
+ * @param described - Describes the shape in JSON Schema, for OpenAPI.
  */
 export function asSchema<T>(shape: Shape<T>, described: Readonly<Record<string, unknown>> = {}): Schema<T> {
   const validate = (value: unknown) => {

@@ -21,7 +21,7 @@ const NodeRelease = openObject({
   release: text(RELEASE_CHARS_MAX),
   /** The newest formats that the node can use. */
   formats: FormatsNumber,
-  /** In this node's directory, no release starts that knows only earlier formats than these. */
+  /** A release must know these formats to start in this node's directory. */
   boundTo: FormatsNumber,
   /** How many migrations the node's application has. */
   migrations: integer(),

@@ -24,7 +24,7 @@ import {
 const TIME_MS_MAX = 8_640_000_000_000_000;
 const ROLES_MAX = 16;
 const CREDENTIALS_MAX = 8;
-/** Issuers change a key every few weeks, and publish the next one before. */
+/** Issuers change a key every few weeks, and publish the next one in advance. */
 const ISSUER_KEYS_MAX = 32;
 
 /** The largest RSA key has 4,096 bits. */

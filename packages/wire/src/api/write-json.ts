@@ -1,6 +1,6 @@
 /**
- * Writes JSON that means what the value meant. `JSON.stringify` writes a `Set` as `{}` and `NaN` as
- * `null`, leaves functions out, and cannot write long numbers.
+ * Writes JSON without silently changing a value. `JSON.stringify` writes a `Set` as `{}` and `NaN`
+ * as `null`, leaves functions out, and cannot write long numbers.
  */
 
 import { WireError } from "../base/errors.js";
@@ -69,7 +69,10 @@ function hasGetters(value: unknown): boolean {
   return members.some(({ get }) => get !== undefined) || hasGetters(prototype);
 }
 
-/** Whether `JSON.stringify` is right. Even with this check, it is faster than `write`. */
+/**
+ * Whether `JSON.stringify` writes this value correctly. Even with this check, it is faster than
+ * `write`.
+ */
 function isOrdinary(value: unknown, depth: number): boolean {
   if (typeof value === "string" || typeof value === "boolean" || value === null) return true;
   if (typeof value === "number") return Number.isFinite(value) && !Object.is(value, -0);

@@ -23,6 +23,9 @@ export type NodeId = string & z.$brand<"NodeId">;
 export const View = z.int32().nonnegative().brand<"View">();
 export type View = number & z.$brand<"View">;
 
-/** A position in the log, at most 2^53 − 1. The first entry is 1, and 0 means "before the log". */
+/**
+ * The number of an entry in the log, at most 2^53 − 1. The first entry is 1, and 0 means "before
+ * the log".
+ */
 export const Seqno = z.int().nonnegative().brand<"Seqno">();
 export type Seqno = number & z.$brand<"Seqno">;

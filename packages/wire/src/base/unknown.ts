@@ -33,7 +33,7 @@ export function errorMessage(error: unknown): string {
   return errorCode(error) === "EDQUOT" ? message.replace(QUOTA_MESSAGE, "EDQUOT: disk quota exceeded") : message;
 }
 
-/** Also a Date of another realm, which `structuredClone` gives a test in Jest. */
+/** Also recognises a Date of another realm. Under Jest, `structuredClone` returns such Dates. */
 export function isDate(value: unknown): value is Date {
   return typeof value === "object" && Object.prototype.toString.call(value) === "[object Date]";
 }

@@ -1,5 +1,5 @@
 /**
- * The caller of an entry whom a program has named with `as` (docs/embedded.md). A service also
+ * An unverified caller, whom a program has named with `as` (docs/embedded.md). A service also
  * records the user whose API key has vouched for the name:
  *
  *     ada (program's word)
@@ -9,7 +9,10 @@
  * imitate it.
  */
 
-/** It follows the name. No user gets such an id, and no proof takes such a caller for a user. */
+/**
+ * This mark follows an unverified name. No user gets such an id, and no proof mistakes such a
+ * caller for a user.
+ */
 export const PROGRAM_SUFFIX = " (program's word)";
 
 /** The user has no space here, so a name that contains " via " cannot change it. */

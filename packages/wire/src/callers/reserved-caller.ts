@@ -4,7 +4,8 @@ import { PROGRAM_SUFFIX } from "./program-caller.js";
 import { isStatementCaller } from "./statement-caller.js";
 
 /**
- * Nobody proves a reserved id, so it never stands for a user, even if the ledger has one with it.
+ * Nobody authenticates with a reserved id. So it never stands for a user, even if the ledger has a
+ * user with that id.
  * @returns what the id is reserved for, or undefined if a user may have it.
  */
 export function reservedFor(id: string): "embedded programs" | "statements" | "migrations" | undefined {

@@ -1,4 +1,6 @@
-/** Knows the files that operating systems, editors and git leave in a folder that seems empty. */
+/**
+ * Recognises the files that operating systems, editors and git leave in a folder that seems empty.
+ */
 
 const STRAY = new RegExp(
   `^(${[

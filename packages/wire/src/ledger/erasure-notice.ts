@@ -8,14 +8,17 @@
 
 /** The maker of a report finds the notices of a log by this tag. */
 export const ERASURE_TAG = "sealane:erasure";
-/** A report has each notice that it needs as a whole. So many digests take 67 kB. */
+/** A report includes each notice in full. A notice with this many digests takes 67 kB. */
 export const NOTICE_DIGESTS_MAX = 1_000;
-/** Escapes make a line of details up to seven times as long, and a verifier takes 64 Mi. */
+/**
+ * Escapes make a line of details up to seven times as long, and a verifier accepts 64 Mi
+ * characters.
+ */
 export const DETAILS_CHARS_MAX = 8 * 1_048_576;
 const ERASED = /^\{"sealane:erased":\[("[0-9a-f]{64}"(?:,"[0-9a-f]{64}"){0,999})\]\}$/;
 const EXPIRED = /^\{"sealane:expiredBefore":"(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z)"\}$/;
 
-/** `before` is ISO 8601 in UTC with milliseconds, so such texts have the order of their times. */
+/** `before` is ISO 8601 in UTC with milliseconds, so these texts sort by time. */
 export type Erasure = { readonly digests: readonly string[] } | { readonly before: string };
 
 export function erasureText(erasure: Erasure): string {
@@ -38,6 +41,6 @@ export function erasureIn(text: string): Erasure | undefined {
 export function erasureOf(value: unknown): Erasure | undefined {
   if (typeof value !== "object" || value === null) return undefined;
   if (!("sealane:erased" in value || "sealane:expiredBefore" in value)) return undefined;
-  // Another value with such a member may have a `bigint`.
+  // A value that is not a notice may contain a `bigint`, which `JSON.stringify` refuses.
   return erasureIn(JSON.stringify(value, (_, member) => (typeof member === "bigint" ? 0 : member)));
 }

@@ -5,8 +5,9 @@
  *     key    log | number: 10 digits | after a restore: - | mark
  *     row    log | 0 | number: u32 BE   ->   place | caller | after a restore: 0 | mark
  *
- * A restore can lose events, and their numbers then return. Their keys must not, because programs
- * store them. So each later key ends with the mark of the restore, as in `0000000002-3fa94c1e`.
+ * A restore can lose events, and new events then get the same numbers. They must not get the same
+ * keys, because programs store keys. So each later key ends with the mark of the restore, as in
+ * `0000000002-3fa94c1e`.
  */
 import { concatBytes, utf8 } from "../base/bytes.js";
 
@@ -20,7 +21,7 @@ export const MARK_CHARS = 8;
 const PLACE_BYTES = 10;
 const NUMBER_BYTES = 4;
 const EVENT_KEY = /^(|.*\/)(\d{10})(?:-([0-9a-f]{8}))?$/s;
-/** Any bytes can be a key, so this one refuses none. */
+/** Any bytes can be a key, so this decoder accepts invalid UTF-8. */
 const decoder = /* @__PURE__ */ new TextDecoder("utf-8", { ignoreBOM: true });
 
 export interface EventKey {
@@ -50,7 +51,10 @@ export function eventRowsOf(log: string): Uint8Array {
   return utf8(`${log}\0`);
 }
 
-/** A number of more than 32 bits gets the id of another one, so compare it with the row's. */
+/**
+ * The id holds only 32 bits of the number, so a larger number collides with a smaller one. Compare
+ * the number with that of the row.
+ */
 export function eventRowId({ log, number }: EventKey): Uint8Array {
   return concatBytes(eventRowsOf(log), Uint8Array.of(number >>> 24, number >>> 16, number >>> 8, number));
 }

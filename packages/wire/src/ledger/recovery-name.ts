@@ -6,7 +6,7 @@ import { formatTxId, parseTxId, type TxId } from "../base/ids.js";
 
 const TIME = /@\d{4}-[\d-]{5}T[\d:.]{12}Z$/;
 
-/** Only a recovery of an unknown time has its transaction alone as its name. */
+/** If the time of a recovery is unknown, its name is only the transaction id. */
 export function recoveryName({ txId, to }: { readonly txId: TxId; readonly to: number | undefined }): string {
   const time = new Date(to ?? Number.NaN);
   return Number.isNaN(time.getTime()) ? formatTxId(txId) : `${formatTxId(txId)}@${time.toISOString()}`;

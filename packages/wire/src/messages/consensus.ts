@@ -64,7 +64,7 @@ export interface AppendEntriesResponse {
   readonly success: boolean;
   /** The round of the message that this acknowledges, if it had one. */
   readonly round?: number;
-  /** Set while the sender has a gap. It is a random u32, which is new after each restart. */
+  /** Set while the sender has a gap. It is a random u32 that changes with each restart. */
   readonly gapNonce?: number;
 }
 

@@ -26,7 +26,10 @@ const PATH = /^\/[!-~]*$/;
 const HEADER_NAME = /^[a-z][0-9a-z_-]*$/;
 const HEADER_VALUE = /^[ -~]*$/;
 const COUNT_BYTES = 4;
-/** The shortest call and the shortest reply. A count that claims more of them is a lie. */
+/**
+ * The shortest call and the shortest reply. They bound how many items a list of a given length can
+ * hold.
+ */
 const CALL_BYTES_MIN = CALL_HEAD_BYTES + "A/".length;
 const REPLY_BYTES_MIN = 21;
 
@@ -47,8 +50,9 @@ export const CALL_ID = "call-id";
  */
 export const WRITE_AFTER = "write-after";
 /**
- * Names the same seqno on an attempt that is not in doubt. The network may hold that attempt back
- * until a later one is executed, and until the node has forgotten their id.
+ * Carries the same seqno as `write-after`, on an attempt whose write cannot have been executed yet.
+ * The node needs it because the network may delay this attempt until a later attempt has run and
+ * its id is forgotten.
  */
 export const WRITE_SINCE = "write-since";
 /**

@@ -9,7 +9,10 @@ import { safeLines, safeText } from "./safe-text.js";
 const CELL_START = String.raw`(?<=^|[;\t\n])`;
 /** Spreadsheets skip blanks and quotes, and some take the wide forms of the four signs. */
 const FORMULA = String.raw`[\p{Zs}\p{Cf}"]*[=+\-@＝＋－＠]`;
-/** An apostrophe that is there already gets another one, so a reader can undo the guard. */
+/**
+ * A cell that already has the guarding apostrophe gets a second one, so a reader can undo the
+ * guard.
+ */
 const NEEDS_GUARD = new RegExp(String.raw`${CELL_START}(?=${FORMULA}|')|^(?=[\t\r\n])`, "gu");
 const SEMICOLON_BEFORE_FORMULA = new RegExp(`;(?=${FORMULA}|')`, "gu");
 const NUMBER = /^-?\d+(\.\d+)?([eE][+-]?\d+)?$/;

@@ -60,7 +60,10 @@ function setInCmd(name: string, value: string): string {
   return `set ${name}=${safeText(value).replace(/[\^&|<>()"%]/g, "^$&")}`;
 }
 
-/** cmd expands `%NAME%` also within quotes. With a caret in it, the name is that of no variable. */
+/**
+ * cmd expands `%NAME%` also within quotes. A caret inside the name stops it from matching a
+ * variable.
+ */
 function withoutVariables(quoted: string): string {
   return quoted.replace(/(\\*)%/g, '$1$1"^%"');
 }
