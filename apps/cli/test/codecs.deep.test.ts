@@ -1,3 +1,4 @@
+/** Draws 30 values of each built-in codec, and checks every place that shows one. */
 import { test } from "vitest";
 import { expectCodecsShown } from "./shown-codecs.js";
 

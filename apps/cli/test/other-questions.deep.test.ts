@@ -1,3 +1,4 @@
+/** Draws 60 services. The answer to one query must not pass for another query. */
 import { test } from "vitest";
 import { expectOnlyTrueAnswers } from "./other-questions.js";
 

@@ -1,3 +1,4 @@
+/** Puts back old copies of folders and services, which must then repeat no nonce. */
 import { expect, test } from "vitest";
 import { drawSteps, Folder, runSteps, Service } from "./put-back/put-back.js";
 

@@ -1,3 +1,4 @@
+/** Takes the live page's tour in a browser, at three widths. */
 import { test } from "vitest";
 import { takeTour, useBrowser } from "./page.js";
 

@@ -1,3 +1,4 @@
+/** Draws 100 schemas for the audit log, with erasures, holds and restores. */
 import { beforeEach, describe } from "vitest";
 import { testDrawnLives } from "./drawn-lives.js";
 import { useServer } from "./server.js";

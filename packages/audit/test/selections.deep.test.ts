@@ -1,3 +1,4 @@
+/** Draws 90 schemas with migrations, and erases and holds events by queries. */
 import { beforeEach, describe } from "vitest";
 import { testDrawnSelections } from "./drawn-selections.js";
 import { useServer } from "./server.js";

@@ -1,3 +1,4 @@
+/** Checks the reports of an embedded ledger, with time stamps and witnesses. */
 import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { openPublisher, startWitness } from "@sealane/operate";

@@ -1,3 +1,4 @@
+/** Checks the time stamps of an embedded ledger, also with changed or missing tokens. */
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { parsePolicy, verify } from "@sealane/verify";

@@ -1,3 +1,4 @@
+/** Checks the time stamps at the end of an embedded ledger's reports and proofs. */
 import { cp, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";

@@ -1,3 +1,4 @@
+/** Draws tenants and queries with time stamps. No file may reveal data of another tenant. */
 import { test } from "vitest";
 import { startAuthority } from "./authority.js";
 import { newFolder, seeds } from "./support.js";

@@ -1,3 +1,4 @@
+/** Checks the routes that show a node's maps, and compares their pages with a model. */
 import { connect } from "@sealane/client";
 import { fieldsOf } from "@sealane/wire";
 import { expect, it, onTestFinished } from "vitest";

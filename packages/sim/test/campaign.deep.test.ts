@@ -1,3 +1,4 @@
+/** Makes 300 simulated runs under faults. */
 import { expectToPass } from "@sealane/test-support/pass";
 import { test } from "vitest";
 

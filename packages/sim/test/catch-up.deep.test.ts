@@ -1,3 +1,4 @@
+/** Simulates 60 nodes that lack up to 150 MiB, on slow lines and under load. */
 import { test } from "vitest";
 import { SeededRandom } from "../src/random.js";
 import { catchUp, WAY_NAMES } from "./catch-up-runs.js";

@@ -1,3 +1,4 @@
+/** Makes 1,000 simulated runs with wrong clocks. No stamp may be ahead of the true time. */
 import { expect, it } from "vitest";
 import { simulateClocks } from "./clock-runs.js";
 import { seeds } from "./support.js";

@@ -1,3 +1,4 @@
+/** Flips each bit of a proof. The verifier must accept none of the results. */
 import { test } from "vitest";
 import { expectFlipsRefused } from "./story.js";
 

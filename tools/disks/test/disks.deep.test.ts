@@ -1,3 +1,4 @@
+/** Makes 2,000 runs of the real disk code on faulty disks in memory. */
 import { expect, test } from "vitest";
 import { runSeeds } from "./support.js";
 

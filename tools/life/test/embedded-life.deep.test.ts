@@ -1,3 +1,4 @@
+/** Runs a life on real processes that begins as an embedded ledger. */
 import { test } from "vitest";
 import { expectGoodLife } from "./support.js";
 

@@ -1,3 +1,4 @@
+/** Runs 300 simulated lives of a service. */
 import { test } from "vitest";
 import { expectGoodLife } from "./support.js";
 

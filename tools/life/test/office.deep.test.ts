@@ -1,3 +1,4 @@
+/** Simulates a year of hourly time stamps. Old copies of the ledger must not pass. */
 import { expect, test } from "vitest";
 import { expectGoodOffice } from "./office.js";
 

@@ -1,3 +1,4 @@
+/** Runs three lives of a service on real processes. */
 import { test } from "vitest";
 import { expectGoodLife } from "./support.js";
 

@@ -1,3 +1,4 @@
+/** Opens the data of releases from before proofs. Their receipts and histories must stay. */
 import { join } from "node:path";
 import { verifyProof } from "@sealane/ledger/proof";
 import { webCrypto } from "@sealane/ledger/receipt";

@@ -1,3 +1,4 @@
+/** Tries each move of an attested node's host on each name in the node's directory. */
 import { test } from "vitest";
 import { useConsortium } from "../consortium.js";
 import { WAYS } from "./trial.js";

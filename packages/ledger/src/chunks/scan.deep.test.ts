@@ -1,3 +1,4 @@
+/** Checks the verdict of the scan for each flipped bit at the end of a ledger. */
 import { test } from "vitest";
 import { checkFlips } from "../../test/scanned-tail.js";
 

@@ -1,3 +1,4 @@
+/** Searches the orders of events among three replicas (docs/spec/testing.md). */
 import { test } from "vitest";
 import { CASES, explore } from "./cases.js";
 

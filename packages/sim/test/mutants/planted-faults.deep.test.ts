@@ -1,3 +1,4 @@
+/** Plants each known mistake in the sources. Some check must find it. */
 import { expectToPass } from "@sealane/test-support/pass";
 import { test } from "vitest";
 
