@@ -75,7 +75,7 @@ export class Audit {
     this.#options = options;
     this.#timeoutMs = databaseTimeoutMs;
     if (!relay) return;
-    // A table that cannot be mended must not keep the others from their baselines.
+    // A table that cannot be fixed must not keep the others from their baselines.
     const upkeep = () =>
       mend(this.#log)
         .catch((error: unknown) => (signal.aborted ? undefined : onError(error)))

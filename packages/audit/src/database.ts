@@ -4,7 +4,13 @@ import { queryUntil } from "@sealane/client/internal";
 import { errorCode, fieldsOf } from "@sealane/wire";
 import { AuditError } from "./errors.js";
 
-/** A `Pool` or a `Client` of `pg` fits, and so does PGlite. */
+/**
+ * A `Pool` or a `Client` of `pg` fits, and so does PGlite.
+ *
+ * The log closes a connection whose statement has timed out, also in your pool. It cannot end an
+ * attempt to connect, so give a pool `keepAlive` and `connectionTimeoutMillis`. On a single
+ * connection, the relay waits while your application has a transaction open.
+ */
 export interface Database {
   query(sql: string, values?: unknown[]): Promise<{ readonly rows: unknown[] }>;
 }

@@ -1,6 +1,6 @@
 /**
  * Tells a wrong endpoint from a false proof. An endpoint of another kind refuses the parameters of
- * a question about the past, or ignores them and answers with something else.
+ * a query of the history, or ignores them and answers with something else.
  */
 import { fieldsOf, safeText } from "@sealane/wire";
 import { type CallOptions, callOptionsOf } from "./call-options.js";
@@ -20,7 +20,7 @@ interface Endpoint {
 }
 
 /**
- * Waits for the answer to a question about the past. It asks for the list of endpoints only after
+ * Waits for the answer to a query of the history. It asks for the list of endpoints only after
  * a failure. Whatever a node says here, the caller gets an error or still verifies the answer.
  * @throws {ClientError} `malformed` for an answer of another kind. A refusal keeps its code.
  */

@@ -22,7 +22,7 @@ import type { ErrorCode } from "@sealane/wire/api";
  * - `untrusted`: no node has a valid certificate or attestation, so the client sent nothing.
  * - `aborted`: the caller's signal ended the call.
  *
- * An embedded ledger cannot use its folder. Calls work again once that is mended:
+ * An embedded ledger cannot use its folder. Calls work again once that is fixed:
  * - `no-ledger`: the ledger was removed, or another one or an older copy has replaced it.
  * - `storage-failed`: the disk is full or has failed, or a file is damaged.
  * - `other-app`, `not-embedded`: as for `open`.
@@ -69,7 +69,7 @@ export class ClientError extends Error {
   readonly status: number | undefined;
   /**
    * The transaction of a write that may have been executed. `client.status(txId)` says what
-   * happened. If a reader's position is refused, this is the last transaction that a restore kept.
+   * happened. If a reader's cursor is refused, this is the last transaction that a restore kept.
    */
   readonly txId: string | undefined;
   constructor(code: ClientErrorCode, message: string, details: ClientErrorDetails) {

@@ -1,4 +1,4 @@
-/** The questions behind `append` and `events`. */
+/** The queries behind `append` and `events`. */
 import { fieldsOf, parseTxId } from "@sealane/wire";
 import {
   EVENTS_PAGE_MAX,

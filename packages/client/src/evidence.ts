@@ -43,7 +43,7 @@ export async function checkReceipt(txId: string, receipt: Uint8Array, checks: Re
   return { receipt, facts, verdict };
 }
 
-/** @throws {ClientError} `bad-receipt` when the proof is false, or answers another question. */
+/** @throws {ClientError} `bad-receipt` when the proof is false, or answers another query. */
 export async function getProof(client: Client, subject: Subject, request: ProofRequest): Promise<VerifiedProof> {
   if (typeof request !== "object" || isDate(request)) throw malformed("give the moment as { at }");
   const { at, record, callers, signal, timeoutMs, as } = request;

@@ -24,8 +24,9 @@ export interface RangeOptions extends CallOptions {
    */
   readonly from?: number | undefined;
   /**
-   * Continues after an item: its `position`, or else its `txId`. If the ledger lacks that item, the
-   * call fails with `conflict`. After a restore, the error's `txId` is the last one that was kept.
+   * Continues after an item. Give its cursor, which is the field `position`, or else its `txId`. If
+   * the ledger lacks that item, the call fails with `conflict`. After a restore, the error's `txId`
+   * is the last one that was kept.
    */
   readonly after?: string | undefined;
   /**
@@ -33,7 +34,10 @@ export interface RangeOptions extends CallOptions {
    * you got `from` before that restore, the call skips changes.
    */
   readonly onRecovery?: ((txId: string) => void) | undefined;
-  /** Whether each item has its `position`. A new transaction can never have that of a lost one. */
+  /**
+   * Whether each item has a cursor in its field `position`. Unlike a `txId`, a cursor that a
+   * restore has lost is never used again.
+   */
   readonly positions?: boolean | undefined;
   /**
    * The last seqno. If it is not committed yet, the call waits for it. Default: the last committed
@@ -134,7 +138,7 @@ export function txIdAfter({ after, from }: Pick<RangeOptions, "after" | "from">)
   try {
     return parsePosition(after).txId;
   } catch (cause) {
-    throw malformed('"after" is the position of an item, or the id of a transaction such as "2.17"', cause);
+    throw malformed('"after" must be the cursor in the field "position" of an item, or a transaction id such as "2.17"', cause);
   }
 }
 

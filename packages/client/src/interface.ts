@@ -62,13 +62,28 @@ export interface ConnectOptions {
   readonly numbers?: "exact" | undefined;
   /**
    * Sends writes that wait at the same time as one request, which becomes one entry. That is
-   * several times faster when many are in flight. Each call keeps its own answer and proof, but
-   * they share a transaction id and a time (docs/applications.md#many-writes-at-once).
+   * several times faster when many are in flight, unless most of them change the same key. A lone
+   * call waits for no other.
+   *
+   * Each call runs once, and keeps its own answer, refusal and proof. A proof shows no key or value
+   * of the other calls. It does show how many maps and changes the entry has, and its own place
+   * among them. Two changes of one key never share an entry.
+   *
+   * Gathered calls share a transaction id, a time, a `now` and a receipt. Followers get them as one
+   * transaction, and metrics count them as one request, `POST /tx`. If the service does not answer,
+   * they all fail with `undecided`, which then names no transaction.
+   *
+   * The client gathers only calls with the same credentials. Appends share an entry only while they
+   * follow each other with the same caller. A call always goes alone if it has its own `headers`,
+   * `signal` or `timeoutMs`, `commit=async`, or a body of over 64 KiB.
    */
   readonly gather?: boolean | undefined;
   /**
    * Any Standard Schema. It checks each value of `append`, `put` and `putMany`, and what it returns
-   * is stored. It also types what you read, but it does not check that again.
+   * is stored. A value is refused if the schema would drop one of its fields.
+   *
+   * It also types what you read, but it does not check that again. That type is the one after JSON,
+   * so a `Date` returns as text.
    */
   readonly schema?: Schema | undefined;
   /** The time limit for a call, including all retries. Default 30,000. */
@@ -238,7 +253,7 @@ export interface ProvingClient extends Client {
   /**
    * Gets and verifies the proof of what a key said, who wrote it and when. Only the application
    * knows which map and key an endpoint stands for, so compare those in `facts` yourself.
-   * @throws {ClientError} `bad-receipt` when the proof is false, or answers another question.
+   * @throws {ClientError} `bad-receipt` when the proof is false, or answers another query.
    * @example
    * const { proof, facts } = await client.proof("invoice-1", { at: new Date("2025-12-31T23:59:59Z") });
    * await client.proof({ endpoint: "/consents/ada/history" }, { record: true, callers: true });

@@ -1,4 +1,4 @@
-/** Compares a page of an export or a state with the question, before anybody gets that page. */
+/** Compares a page of an export or a state with the query, before anybody gets that page. */
 import { looksLikeEvent, RECORDS_MAP, typedBytes } from "@sealane/verify/internal";
 import type { ProvenChange } from "@sealane/verify/parts";
 import { equalBytes, fieldsOf, fromBase64, utf8 } from "@sealane/wire";

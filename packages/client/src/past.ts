@@ -1,4 +1,4 @@
-/** What the questions about the past and its proofs have in common. */
+/** What the queries of the history and their proofs have in common. */
 
 import { RECORDS_MAP } from "@sealane/verify/internal";
 import { type Moment, type ReceiptCrypto, webCrypto } from "@sealane/verify/parts";

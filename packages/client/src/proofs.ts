@@ -1,5 +1,5 @@
 /**
- * Reads the past, and gets the proofs of whole periods (docs/auditor.md).
+ * Reads the history, and gets the proofs of whole periods (docs/auditor.md).
  * It works in Node and in browsers, with any client.
  */
 import {
@@ -110,7 +110,7 @@ export interface ExportPage<Facts = ExportFacts> {
 
 /**
  * Its methods throw `ClientError` as the client does, and a time limit counts for each request. A
- * proof that is false, or answers another question, is `bad-receipt`. Only the application knows
+ * proof that is false, or answers another query, is `bad-receipt`. Only the application knows
  * which map and key an endpoint stands for, so compare those in `facts` yourself.
  * @example
  * const change = await new Proofs(client).at("invoice-1", new Date("2025-12-31T23:59:59Z"));
@@ -195,8 +195,8 @@ export class Proofs {
 
   /**
    * Gets and checks the proof of every user's roles and credentials before `until`. In a
-   * report, these pages follow the line `CALLERS_LINE`. The client needs the right to read the users
-   * under `/node/maps`.
+   * report, these pages follow the line `CALLERS_LINE`. The client needs the right to read the
+   * users under `/node/maps`.
    */
   async *callers(options: Omit<ExportOptions, "since" | "prefix" | "endpoint">): AsyncGenerator<ExportPage, void> {
     warnOfUnknown("callers", options, { until: ANY, record: FLAG, ...OF_A_CALL });
@@ -267,7 +267,7 @@ export class Proofs {
 
   /**
    * Checks that today's ledger contains what an old proof shows, whichever key has signed it. It
-   * also asks the service the same question again, and compares the answers. That confirms what
+   * also asks the service the same query again, and compares the answers. That confirms what
    * only the signer has stated, and names the recoveries that a file of 0.3.0 spans.
    *
    * For that, the client needs the right to make such a proof: at `endpoint`, or else under

@@ -43,6 +43,10 @@ export interface RecordsClient<Input = unknown, Output = Input> extends ProvingC
    * Appends a notice that the details of earlier events of one log are erased. **It deletes
    * nothing.** Delete the rows yourself, after this call. A repeat is harmless, so repeat it after
    * a failure or a restore. Each client that `connect` or `open` returns has this method.
+   *
+   * The notice is an event of that log, and takes a number. The schema does not check it. `events`
+   * skips it, but reports, `get`, `list` and `changes` show it. It counts only for exactly that
+   * log, even if one report covers several logs.
    * @returns the keys of the notices. Each has up to 1,000 digests, and `timeoutMs` counts for
    * each.
    * @example
@@ -114,7 +118,13 @@ export interface AppendOptions extends CallOptions {
   readonly headers?: Headers | undefined;
 }
 
-/** The `digest` of some rows from `conceal`, or all events before a time that has come. */
+/**
+ * The `digest` of some rows from `conceal`, or all events before a time that has come.
+ *
+ * A row is a little older than its event. So after `before`, delete only the rows from a day or
+ * more before that time. A report still shows a row that you keep, as for a legal hold. It hides a
+ * row that `digests` has named, even if your database has it again.
+ */
 export type Erased =
   | { readonly digests: readonly string[]; readonly before?: undefined }
   | { readonly before: Date; readonly digests?: undefined };

@@ -1,4 +1,4 @@
-/** Asks a service the question of a kept file again (docs/spec/proofs.md §5.5). */
+/** Sends the query of a kept file to a service again (docs/spec/proofs.md §5.5). */
 import {
   contentOf,
   membersIn,
@@ -20,11 +20,11 @@ const AUDIT_ENDPOINTS = new Map([
   ["audit.index", "/audit/index"],
   ["audit.notices", "/audit/notices"],
 ]);
-/** With these the service does not answer this question. Any other error ends the check. */
+/** With these the service does not answer this query. Any other error ends the check. */
 const REFUSALS: readonly ClientErrorCode[] = ["not-found", "malformed", "not-held", "too-large"];
 const NO_RIGHT: NoAnswer = {
   reason:
-    "the service does not let this caller read the past of that map. Check the file as a user who may get such a " +
+    "the service does not let this caller read the history of that map. Check the file as a user who may get such a " +
     "proof, and name the endpoint that gives it. A user whom `browse` allows needs no endpoint",
 };
 

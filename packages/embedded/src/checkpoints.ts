@@ -23,7 +23,10 @@ const IN_USE_MS_MAX = 30_000;
 const IN_USE_PAUSE_MS = 100;
 
 export interface CheckpointOptions {
-  /** One time-stamp authority (RFC 3161) or several. Most need only their address. */
+  /**
+   * One time-stamp authority (RFC 3161) or several. Most need only their address. Requests to other
+   * machines follow `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY`.
+   */
   readonly timestamp?: string | AuthorityOptions | readonly (string | AuthorityOptions)[] | undefined;
   /** The text of a policy, which names witnesses and their addresses. */
   readonly policy?: string | undefined;

@@ -13,6 +13,9 @@ const recent = new Map<string, "salt" | "digest">();
 /**
  * Splits the details of one event into a row for your database, and their salted digest for the
  * ledger. Without the row, nobody can test a guess against the digest. Each call has a new salt.
+ *
+ * Do not change `details`, and do not nest it in another member. A `schema` must allow `details: {
+ * hmacSha256: string }`.
  * @param value - A JSON value, such as a name and an address.
  * @returns `row` has three texts. Store `text` in a column of text, because one of JSON may change
  * its bytes. `details` goes into the event, as the member of that name.

@@ -16,7 +16,9 @@ import { makeTemporary, removeTemporary } from "./temporary.js";
 
 export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs" | "headers" | "gather" | "schema"> {
   /**
-   * From `defineApp`. All processes on a folder need the same one. Default: JSON records by key.
+   * Your application, from `defineApp`. All processes on a folder need the same one. It replaces
+   * the default application, so it has no `append` and no `events`. `open` runs its migrations.
+   * Default: events, and JSON records by key.
    */
   readonly app?: App | undefined;
   /** Names the caller of each call that names none itself. A report marks it as unverified. */
@@ -30,15 +32,20 @@ export interface OpenOptions extends Pick<ConnectOptions, "numbers" | "timeoutMs
   readonly checkpoints?: CheckpointOptions | undefined;
   /**
    * For tests: the time that each change gets, as a `Date` or in ms since 1970. It may jump ahead.
-   * The time of a ledger never goes back, so never give a clock to one that you keep.
+   * The time of a ledger never goes back, so a clock that goes back causes a warning. Never give a
+   * clock to a ledger that you keep. After one change in the future, all later changes get that
+   * time until it has come.
    */
   readonly clock?: (() => number | Date) | undefined;
   /**
    * How much of the state stays in memory while this process holds the folder. The rest is in a
-   * file. Default: 32 MiB.
+   * file. Default: 32 MiB. The minimum is 16 KiB.
    */
   readonly cacheBytes?: number | undefined;
-  /** With false, a folder without a ledger gets none, and `open` fails with `no-ledger`. */
+  /**
+   * With false, a folder without a ledger gets none, and `open` fails with `no-ledger`. Set it once
+   * your ledger exists, so that a wrong working directory cannot begin a second one.
+   */
   readonly create?: boolean | undefined;
   /** Hears what the node does while this process holds the folder, such as why a handler failed. */
   readonly observer?: ((event: NodeEvent) => void) | undefined;
@@ -140,6 +147,8 @@ function placeOf(backup: string | URL | FileStore): string | FileStore {
 /**
  * Opens a new ledger for a test, and removes it at `close`. It has real keys and gives real proofs.
  * It starts quickly, because it syncs no file and has no keys for backups.
+ *
+ * Such a ledger has no member, so it cannot be backed up or grow into a service.
  * @example
  * const ledger = await openTemporary({ clock: () => new Date("2030-01-31T12:00Z") });
  * await ledger.put("invoice-1", { total: 900 });

@@ -93,12 +93,12 @@ export class Indexes {
   nameOfComplete(state: State, map: string, index: string): string {
     const name = this.nameOf(map, index);
     if (state.size(leftOutName(name)) === 0) return name;
-    // The size does not count what a transaction has mended, but its entries do.
+    // The size does not count what a transaction has fixed, but its entries do.
     const [[key] = []] = state.entries(leftOutName(name));
     if (key === undefined) return name;
     const what = `the index ${index} of map ${map} cannot take an older entry, so a search could miss it`;
     const cause = this.#maps.get(map)?.errorOf(key, state.get(map, key), name);
-    throw new KvError("malformed", `${what}: change or remove that entry, or mend the index`, { cause });
+    throw new KvError("malformed", `${what}: change or remove that entry, or fix the index`, { cause });
   }
 
   /** @throws {KvError} `no-index` when a map declares an index that the store does not keep. */

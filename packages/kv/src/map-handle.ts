@@ -9,7 +9,17 @@ export interface MapHandle<K, V, I = unknown> {
   readonly indexes?: Indexed<K, V, I>;
 }
 
-/** Lists the entries of a map in the order of something in them. */
+/**
+ * Lists the entries of a map in the order of something in them.
+ *
+ * Write sets and snapshots do not contain indexes, because each store derives them. An index needs
+ * about 60 bytes for each entry, besides the key and what it sorts by. Each change of an entry
+ * reads the old and the new value once more.
+ *
+ * A transaction cannot write an entry on which `of` or a codec throws. If the map has such an entry
+ * from before, every search by this index fails until you change or remove that entry, or fix the
+ * index. You can still reach the entry by its key.
+ */
 export interface Index<K, V, By> {
   /** Its bytes must keep the order, as those of `utf8Text`, `integer` and `tuple` do. */
   readonly key: Codec<By>;
@@ -21,6 +31,16 @@ export interface Index<K, V, By> {
   /**
    * Your promise to change this number whenever a stored entry could get another place, through
    * `of` or through the map's schema. A node then starts without reading the whole map.
+   *
+   * A node stores its indexes, and derives one again when it has changed. But it cannot see into a
+   * schema, a constant or another function. So if the map has a schema, or `of` does more than pick
+   * fields, each start compares the index with every entry. If each index of the map has a
+   * `version`, a start checks only a sample.
+   *
+   * If you forget to change the number, a search can miss an entry, and fails if it meets one at
+   * its old place. A slow check in the background finds that mistake. The node then warns, and
+   * takes no calls while it derives the index again. A short program ends before that check. So
+   * leave `version` out unless you need the quick start.
    */
   readonly version?: number | undefined;
 }

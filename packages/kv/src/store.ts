@@ -34,6 +34,16 @@ interface Group {
   readonly maps: Map<string, { readonly before: MapVersion | undefined; after: MapVersion | undefined }>;
 }
 
+/**
+ * Holds the maps of one node. Entries can be undone until they are committed.
+ *
+ * A transaction sees its own changes, and nobody else does before `apply`. If another entry is
+ * applied or undone meanwhile, the transaction fails with `stale-transaction`. Run it again from
+ * `begin`. An operation that fails throws a `KvError`, and changes nothing.
+ *
+ * A store that you make keeps its whole state in memory, unlike that of a node. A map takes at
+ * least one page of 4 KiB, so prefer one map with `tuple` keys to many small maps.
+ */
 export class Store {
   /** @internal Undefined without a page file. */
   readonly paged: PagedState | undefined;

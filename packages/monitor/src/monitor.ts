@@ -70,6 +70,15 @@ const DISK_FREE_BYTES_MIN = 2 ** 30;
 /**
  * Starts before the node, so that an orchestrator does not take a node for dead that reads a long
  * ledger.
+ *
+ * With a `logger`, it writes one line for each thing that an operator should know, such as a new
+ * primary or a full disk. Work that fails in the background gets one line with the reason, and one
+ * when it works again. Each repair of a file gets a warning. Normal traffic writes no lines.
+ *
+ * If OpenTelemetry is set up before the node starts, each request becomes a span, which ends with
+ * the answer. A client that sends the header `traceparent` finds the span in its own trace, with
+ * its `tracestate`. The attribute `url.path` has the path without the query, and so the key of a
+ * record. Under SEV-SNP, a span has only the pattern of the route and no `tracestate`.
  * @throws the error of the system if the port cannot be opened, as a rejection.
  * @example
  * const monitor = await startMonitor({ dataDir, listen: { host: "127.0.0.1", port: 9464 }, logger: pino() });

@@ -8,7 +8,13 @@ export interface Verdict {
   readonly holds: boolean;
   /** Without a certificate that the page trusts, it says that anybody could have made the file. */
   readonly title: string;
-  /** The colour of the title. It follows the weakest part. */
+  /**
+   * The colour of the title. It follows the weakest part of the file.
+   * - `good` is green. Your own certificate fits, and every part is `recorded` or `witnessed`.
+   * - `asserted` is blue. Your own certificate fits, but only the operators vouch for some part.
+   * - `open` is amber. The file has limits, or was checked with the certificate inside it.
+   * - `bad` is red. The file is false, lacks events, misses your policy, or was not checked.
+   */
   readonly tone: Tone;
   /** Whom the reader still has to trust. Only a valid proof or receipt has this. */
   readonly level?: Level;

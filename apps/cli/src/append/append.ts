@@ -113,7 +113,7 @@ function throwFailure({ failed, inputError, committed }: Outcome, { name }: Sour
   }
   if (inputError !== undefined) {
     const reason = clauseOf(inputError);
-    const message = `${name}: ${reason}. Committed records before it: ${committed}. The later lines were not sent. Mend that line. ${advice.again}`;
+    const message = `${name}: ${reason}. Committed records before it: ${committed}. The later lines were not sent. Fix that line. ${advice.again}`;
     throw new CliError(message, { cause: inputError });
   }
 }

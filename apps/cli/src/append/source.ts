@@ -68,8 +68,8 @@ function streamSource(
 
 /**
  * Returns the SHA-256 of the unpacked content in hex, and the last line that has a record. It
- * checks every record first. Otherwise somebody would mend one after a part is written, and the
- * mended file would write that part again, under its new prefix.
+ * checks every record first. Otherwise somebody would fix one after a part is written, and the
+ * fixed file would write that part again, under its new prefix.
  */
 async function survey(
   name: string,

@@ -16,7 +16,7 @@ import { type AuditFlags, withAudit } from "./open.js";
 const BACKLOG_MS_MAX = 60_000;
 const ADVICE: Partial<Record<TableStatus["state"], string>> = {
   gap: "has a gap. See `sealane audit check`, and then `sealane audit acknowledge gap`",
-  unwatched: "is not watched. A running relay mends that, unless a transaction holds the table",
+  unwatched: "is not watched. A running relay fixes that, unless a transaction holds the table",
   baseline:
     "has no baseline yet. A running relay makes it, unless row-level security hides rows from the owner of the log",
 };

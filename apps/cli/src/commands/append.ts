@@ -17,7 +17,8 @@ export function addAppend(program: Command, io: Io): void {
     summary: "write records from a file",
     description:
       "Write the records of a file: JSON lines, indented JSON, a JSON array, CSV or TSV, also in gzip. Prints the transaction id and the key of each committed record, in the order of " +
-      "the lines. The key is PREFIX-N, where N is the line, or the place in an array or a table. You can run the command again with the same prefix: it writes only the keys that are missing, and never replaces other data.",
+      "the lines. The key is PREFIX-N, where N is the line, or the place in an array or a table. You can run the command again with the same prefix: it writes only the keys that are missing, and never replaces other data. " +
+      "The records are not events, so `sealane events` does not list them.",
     example: "append records.ndjson --service-cert service.pem > transactions.txt",
   })
     .argument("[file]", "the file, or - for stdin", "-")
@@ -28,7 +29,7 @@ export function addAppend(program: Command, io: Io): void {
     )
     .option(
       "--in-flight <n>",
-      `how many requests run at the same time; each writes up to ${BATCH_RECORDS_MAX} records`,
+      `how many requests run at the same time; each writes up to ${BATCH_RECORDS_MAX} records; with 1, the ledger has the order of the file`,
       wholeNumber(1, IN_FLIGHT_MAX),
       IN_FLIGHT_DEFAULT,
     );

@@ -37,7 +37,7 @@ export function addAudit(program: Command, io: Io): void {
     "attach",
     "install the log, and watch tables",
     "Install the log, watch the tables of the settings, and record the rows that they have. Run it as an administrator, and again after " +
-      "you change the settings. It holds writers up for a tenth of a second at a time.",
+      "you change the settings. It blocks writers for a tenth of a second at a time, and gives up after half a minute.",
     "--settings audit.yaml ",
   )
     .option("--settings <file>", "the tables, the roles and the name of the log, in YAML")
@@ -71,7 +71,7 @@ export function addAudit(program: Command, io: Io): void {
     "",
   )
     .option("--from <time>", "skip the events that reached the ledger before this day or time", since)
-    .option("--full", "check every event and row, and believe no earlier check")
+    .option("--full", "check every event and row, and rely on no earlier check")
     .addOption(lateOption())
     .action(onDemand(io, async () => (await read()).printCheck));
 
@@ -79,7 +79,7 @@ export function addAudit(program: Command, io: Io): void {
     add(
       "acknowledge",
       "record that you have seen findings of the check",
-      "Record in the ledger that you have seen the present findings of these problems. They stay visible to auditors. After a gap or a " +
+      "Record in the ledger that you have seen the current findings of these problems. They stay visible to auditors. After a gap or a " +
         "difference, the log takes the rows as they are, with an event for each difference.",
       'gap differs --reason "ticket 512" ',
     ),
@@ -100,8 +100,9 @@ export function addAudit(program: Command, io: Io): void {
 
   add(
     "export",
-    "write a file for an auditor",
-    "Write one HTML file that proves the events of a period, those of one table or row, or a table at a date. A date means that whole day in UTC.",
+    "write a report for an auditor",
+    "Write a report, which is one HTML file. It proves the events of a period, those of one table or row, or a table at a date. " +
+      "A date means that whole day in UTC.",
     "--table invoices --at 2025-12-31 --out audit.html ",
   )
     .requiredOption("--out <file>", "the file to write")
@@ -150,14 +151,15 @@ export function addAudit(program: Command, io: Io): void {
     add(
       "expire",
       "delete old events for ever",
-      "Delete the content of old events, unless a hold covers them. The rows that the tables had at that time stay in the log.",
+      "Enforce a retention period. Delete the content of old events, unless a hold covers them. The rows that the tables had at that " +
+        "time stay in the log. At a terminal, the command asks before it deletes events that are younger than 28 days.",
       "--older-than 7y ",
     ),
   )
     .option("--before <time>", "events that reached the ledger before this day or time", once(since))
     .option(
       "--older-than <duration>",
-      "events that reached the ledger longer ago than this, such as 90d, 6mo or 7y",
+      "events that reached the ledger longer ago than this, such as 90d or 1y6mo; the units are y, mo, w, d, h, min and s",
       once(age),
     )
     .option("--dry-run", "show what would expire in each table, and delete nothing")
@@ -167,7 +169,7 @@ export function addAudit(program: Command, io: Io): void {
     withNote(
       add(
         "hold",
-        "keep events from expiry and erasure",
+        "put a legal hold on events, so that nothing deletes them",
         "Keep the events that a query selects, those of a table, or all events, until you release the hold. Its name stays in the ledger " +
           "for ever. The query runs before each erasure and expiry. Give it again after a migration of its tables.",
         "case-12 --select customer.sql --value 17 ",
@@ -237,6 +239,6 @@ function delay(text: string): number {
 function problem(text: string): string {
   if (PROBLEMS.includes(text)) return text;
   throw new InvalidArgumentError(
-    `Expected one of ${PROBLEMS.join(", ")}. Other problems end when you mend their cause.`,
+    `Expected one of ${PROBLEMS.join(", ")}. Other problems end when you fix their cause.`,
   );
 }

@@ -49,7 +49,7 @@ export function addFollow(program: Command, io: Io): void {
     .option("--cursor <file>", "with --webhook: where to remember what was delivered")
     .option("--endpoint <path>", "a changes endpoint of your application (default: the records)", endpointPath)
     .option("--prefix <text>", "only the keys that begin with this text")
-    .option("--after <position>", "the first time: begin after this position or transaction")
+    .option("--after <cursor>", "on the first run: begin after this cursor (the field position) or transaction")
     .option("--once", "stop after the changes that are committed now");
   addServiceOptions(command).action((flags: FollowFlags) => follow(io, flags));
 }

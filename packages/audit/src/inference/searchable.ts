@@ -1,4 +1,4 @@
-/** Prepares the index for the questions of `erase`, of `expire` and of holds. */
+/** Prepares the index for the queries of `erase`, of `expire` and of holds. */
 import { safeText } from "@sealane/wire";
 import { AuditError } from "../errors.js";
 import { indexAll } from "../events/indexer.js";

@@ -36,7 +36,7 @@ export interface FollowOptions {
   readonly prefix?: string | undefined;
   /** The first seqno, if there is no cursor yet. Default 1. */
   readonly from?: number | undefined;
-  /** Like `from`, but it is the position or transaction before that, and the service checks it. */
+  /** Like `from`, but it is the cursor or transaction before that, and the service checks it. */
   readonly after?: string | undefined;
   /** With false, the follower returns when it has all that was committed at its start. */
   readonly watch?: boolean | undefined;

@@ -71,7 +71,7 @@ export class Source {
     await this.#get({ from: `${seqno}`, watch: "true", limit: "1" });
   }
 
-  /** @throws {ClientError} `conflict` unless the ledger has this position. */
+  /** @throws {ClientError} `conflict` unless the ledger has this cursor. */
   async require(position: string): Promise<void> {
     const { txId } = parsePosition(position);
     const request = {

@@ -5,6 +5,9 @@ import { type OpenedLedger, type OpenLedgerOptions, openLedgerOn } from "./open-
 
 /**
  * Calls `openLedgerOn` with the local disk.
+ *
+ * After a failed write or sync, the storage refuses all later calls. Only one process may write to
+ * a directory, and its disk must honour `fdatasync`.
  * @param options.disk - Another disk, for tests.
  * @throws {LedgerError} the errors of `openLedgerOn`.
  * @example

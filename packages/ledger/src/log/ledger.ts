@@ -74,6 +74,12 @@ export interface SignatureEntry extends LedgerEntry {
 }
 
 /**
+ * Appends entries, and keeps the Merkle tree over them. To continue a ledger on disk, pass each of
+ * `openLedger(directory).entries` through `decodeEntry` to `appendReplicated`.
+ *
+ * It seals as CCF does, with the transaction id as the nonce. So after a rollback, new entries need
+ * a higher view. If your program's files can be put back to an older copy, add a new ledger secret
+ * at each start. Nodes and embedded ledgers need none (docs/spec/ledger.md §4.1).
  * @example
  * const ledger = new Ledger({ suite, secrets, nodeCertificate: (id) => certificates.get(id) });
  * ledger.append({ view: view(2), writeSet });

@@ -20,7 +20,10 @@ import type { Scheduled } from "./schedule.js";
 /** An application. `typeof app` tells clients the types of its endpoints. */
 export interface App<Endpoints = unknown> extends ApplicationTypes<Endpoints> {
   readonly name: string;
-  /** The names that it had before. */
+  /**
+   * When you rename the application, add its earlier name here. Old backups need it too. `sealane
+   * dev` and the plugin for Vite follow a new name without it.
+   */
   readonly formerNames?: readonly string[] | undefined;
   readonly routes: readonly Route[];
   readonly authenticate: readonly Authenticator[];
@@ -70,16 +73,19 @@ interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
    */
   readonly authenticate?: readonly Authenticator[];
   /**
-   * Who may see what nodes say about the service and its past: their state, `GET /tx`, the entries,
-   * the members, the users, and snapshots. Default: everyone if the application has no callers, and
-   * otherwise nobody but members and nodes. A client can always ask for the status and the receipt
-   * of a transaction that it knows. Only nodes can get snapshots that are not for everyone.
+   * Who may see what nodes say about the service and its history: their state, `GET /tx`, the
+   * entries, the members, the users, and snapshots. Default: everyone if the application has no
+   * callers, and otherwise nobody but members and nodes. A client can always ask for the status and
+   * the receipt of a transaction that it knows. Only nodes can get snapshots that are not for
+   * everyone.
    */
   readonly inspect?: Rule | Everyone;
   /**
    * Who may see a private map under `/node/maps`, as the console does: all its keys, all past
    * values, their callers, and proofs of them. The rule gets the map's name as `params.map`. The
    * caller needs the right to `inspect` too. Default: nobody, not even members and nodes.
+   *
+   * `sealane dev`, the plugin for Vite and an embedded ledger show all maps.
    * @example
    * browse: (_state, { caller, params }) => caller.roles.includes("auditor") && params.map !== "sessions",
    */

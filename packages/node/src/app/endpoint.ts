@@ -143,7 +143,7 @@ export interface MapHistory extends Pick<KeyHistory, "map" | "show" | "hidesCall
 /**
  * Reads committed state. By default this runs on the primary, once it is certain that its state is
  * the newest. With `?consistency=serializable` it runs on the node that received the request, which
- * may be behind.
+ * may be lagging.
  * @example
  * "GET /accounts/:id": read({
  *   allow: role("teller"),
@@ -242,7 +242,7 @@ export function write<
 /**
  * Lists the committed changes of one key, page by page. Any node can answer. Clients choose a page
  * with `?from=&to=&limit=&order=`. The answer has the fields `changes`, `from`, `to` and `next`.
- * Without `to`, it has every change that was committed before the question, unless the client adds
+ * Without `to`, it has every change that was committed before the query, unless the client adds
  * `?consistency=serializable`.
  *
  * With `?at=`, a time or a transaction, the answer is the last `change` until then. With

@@ -56,6 +56,10 @@ export interface JwtChoices extends Omit<JwtOptions, "audience"> {
 /**
  * Recognizes callers by the header `authorization: Bearer …`. The id of a caller is
  * `<subject>@<issuer>` without `https://`, so two issuers never name the same caller.
+ *
+ * Tokens need a signature with RSA, ECDSA or Ed25519. The primary follows `HTTPS_PROXY` and
+ * `NODE_EXTRA_CA_CERTS` when it fetches the keys. If a fetch fails, the known keys stay valid. The
+ * log and the metrics report the failure, and so does the answer to a token with an unknown key.
  * @throws {TypeError} without `audience` and `client`. Every token of the issuer would count then,
  * also those for other services.
  */

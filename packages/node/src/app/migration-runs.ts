@@ -1,5 +1,5 @@
 /**
- * Records where each migration stands in the ledger, and what it has changed. A reader of the past
+ * Records where each migration stands in the ledger, and what it has changed. A history
  * needs that to choose a codec. Releases up to 0.3.0 have recorded only the names.
  */
 import { integer, type Reader, type Transaction } from "@sealane/kv";

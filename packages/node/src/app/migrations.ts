@@ -34,7 +34,7 @@ export interface MigrationContext {
 /** `migration` makes one. */
 export interface Migration {
   readonly name: string;
-  /** A map as it is before the migration. Its codecs read the map's past. */
+  /** A map as it is before the migration. Its codecs read the map's history. */
   readonly before?: MapHandle<unknown, unknown>;
   /**
    * Runs one transaction.
@@ -46,12 +46,15 @@ export interface Migration {
 
 /** Changes each entry of a map. */
 export interface EntryMigration<K, V> {
-  /** The map as the data is before the migration. Its codecs also read the past before it. */
+  /** The map as the data is before the migration. Its codecs also read the earlier history. */
   readonly map: MapHandle<K, V>;
   /**
-   * Changes the entry. It does not get appended events, or the keys that it adds to the same map.
-   * If it changes an old key that it has not visited yet, the migration fails wherever that would
-   * lose a value.
+   * Changes the entry. It gets every old key once, but no appended event, and no key that it adds
+   * to the same map.
+   *
+   * If old and new keys can meet, move the entries to a new map. The migration fails if `each`
+   * changes an old key that it has not visited yet, and that could lose a value. That is so if the
+   * visit changes the key again, or belongs to a later transaction.
    */
   readonly each: (tx: Transaction, key: K, value: V, context: MigrationContext) => void;
 }
@@ -60,6 +63,20 @@ export interface EntryMigration<K, V> {
  * Defines a migration. A function runs in one transaction. To change all entries of a map that may
  * be large, give the map and a function for one entry. That takes as many transactions as it needs.
  * Appended events stay as they are, and the node says how many it has skipped.
+ *
+ * Clients wait while a migration runs. To change very much data without a pause, let the code read
+ * both forms, and change the entries with a scheduled transaction.
+ *
+ * Name the old `map` if you can, because a function does not say which codecs the old data had. If
+ * a function replaces or removes keys, a history shows their earlier values only if they are text
+ * or JSON that a later codec accepts unchanged. It gives all other values as stored. The same holds
+ * if `each` changes another map than its `map`.
+ *
+ * A history does not follow a renamed key or map. The history of the new key begins with the
+ * migration. To show what came before, keep an endpoint with the old map.
+ *
+ * If a migration throws, that transaction changes nothing. Its earlier transactions stay, and a
+ * fixed version continues after them. A node with the earlier application takes over meanwhile.
  * @param name - Says what the migration does. The ledger records it, so never change it later.
  * @example
  * const before = map("accounts", { key: utf8Text, value: json(OldAccount.parse) });

@@ -54,7 +54,7 @@ const PAGE = {
     from: { type: "integer" },
     to: { type: "integer" },
     next: { type: ["integer", "null"] },
-    position: { type: "string", description: "With `positions=true`: pass it as `after` to continue." },
+    position: { type: "string", description: "A cursor, with `positions=true`. Pass it as `after` to continue." },
   },
   required: ["from", "to", "next"],
 };

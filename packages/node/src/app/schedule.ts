@@ -5,7 +5,10 @@ import { shape } from "@sealane/wire/internal";
 import { jsonTable } from "../base/tables.js";
 import type { Random } from "./random.js";
 
-/** A transaction that runs by itself. */
+/**
+ * A transaction that the primary runs at regular times. A run also writes when the next one is due,
+ * so none happens twice. After an outage, one run replaces all that were missed.
+ */
 export interface Scheduled {
   /** Time between two runs, in ms. Runs are due at whole multiples of it since 1970, in UTC. */
   readonly everyMs: number;
