@@ -85,9 +85,7 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
     if (name === "key" && row !== undefined) throw new ReceiptError("other-question", otherRow(row, wanted));
     const what = ASKED_NAMES[name];
     const has =
-      found === undefined
-        ? `this is ${kindName(finding.kind)} without any ${what}`
-        : `its ${what} is ${shown(found)}`;
+      found === undefined ? `this is ${kindName(finding.kind)} without any ${what}` : `its ${what} is ${shown(found)}`;
     const how =
       name === "table" && found !== undefined
         ? `. If you mean that table, give it as ${visibleText(shellWord(`${found}`))}`

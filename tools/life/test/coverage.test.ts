@@ -31,9 +31,13 @@ test("a row or a column that the test does not know is noticed", () => {
     'The row "standby" needs an operation.',
     'The operation "spare" needs a row.',
   ]);
-  expect(gapsIn(edited("specification", "| witnesses |", "| notaries |"))).toContain('The column "notaries" needs a check.');
+  expect(gapsIn(edited("specification", "| witnesses |", "| notaries |"))).toContain(
+    'The column "notaries" needs a check.',
+  );
 });
 
 test("a cell with an unknown word is refused", () => {
-  expect(() => readTable(edited("specification", "| holds |", "| mostly |").specification)).toThrow('a cell says "mostly"');
+  expect(() => readTable(edited("specification", "| holds |", "| mostly |").specification)).toThrow(
+    'a cell says "mostly"',
+  );
 });

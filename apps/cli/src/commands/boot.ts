@@ -19,9 +19,9 @@ const DESCRIPTION = [
   "Run this in a measured image, with the same flags on all nodes. The file host.json in the data directory " +
     "says whether the node starts, joins, recovers or restores, and at which addresses. The host can choose " +
     "nothing else. The command runs until you stop it.",
-  "An example of host.json: {\"version\": 1, \"way\": \"join\", \"url\": \"https://10.0.0.1:8001\", \"service-cert\": " +
-    "\"PEM\"}. Its fields have the names of the flags of `sealane start`, `join`, `recover` and `restore`. Where a " +
-    "flag takes a path, the field holds the PEM text. After a recovery or a restore, change \"way\" to \"join\" for " +
+  'An example of host.json: {"version": 1, "way": "join", "url": "https://10.0.0.1:8001", "service-cert": ' +
+    '"PEM"}. Its fields have the names of the flags of `sealane start`, `join`, `recover` and `restore`. Where a ' +
+    'flag takes a path, the field holds the PEM text. After a recovery or a restore, change "way" to "join" for ' +
     "the next boot.",
 ].join("\n\n");
 

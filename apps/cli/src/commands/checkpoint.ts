@@ -41,7 +41,10 @@ export function addCheckpoint(program: Command, io: Io): void {
     .requiredOption("--ledger <place>", "the directory of a node, or a backup")
     .requiredOption("--state-dir <dir>", "where it keeps the log's private key and what it has signed")
     .option("--origin <name>", "the first time: the log's name for ever, such as example.com/deeds")
-    .option("--former-log <place>", "once after a restore: the log before it, whose time stamps this one takes; after several restores, run it once with each")
+    .option(
+      "--former-log <place>",
+      "once after a restore: the log before it, whose time stamps this one takes; after several restores, run it once with each",
+    )
     .option("--policy <file>", "the witnesses to ask, with their addresses (default: none)")
     .option(
       "--timestamp <url>",

@@ -26,7 +26,10 @@ export function addConsole(program: Command, io: Io): void {
     example: "console --service-cert service.pem --member-key alice.pem",
   })
     .option("--port <n>", "the port on 127.0.0.1 (default: a free one)", wholeNumber(0, PORT_MAX))
-    .option("--backup <place>", "show how far this backup reaches, without verifying it: a directory or s3://BUCKET/PREFIX")
+    .option(
+      "--backup <place>",
+      "show how far this backup reaches, without verifying it: a directory or s3://BUCKET/PREFIX",
+    )
     .option("--checkpoints <place>", "show what witnesses have signed in this log: a directory, bucket or web address")
     .option("--policy <file>", "with --checkpoints: the log and the witnesses that you trust");
   addServiceOptions(command).action(async (options: ConsoleFlags) => {

@@ -107,7 +107,7 @@ export function addProof(program: Command, io: Io): void {
 
   const file = addCommand(proof, "file", {
     summary: "record the digest of a file, and get its proof",
-    description: 
+    description:
       "Write the salted digest (HMAC-SHA-256) of a file of any size to a record, and save its proof. Only that proof has the salt, " +
       `so keep it with the file. If the command fails, run it again. ${LIMITS}`,
     example: [...example("file contract.pdf"), verifying("contract.pdf.proof.json --file contract.pdf")],

@@ -23,16 +23,16 @@ const QUESTION = ["--key", "--map", "--prefix", "--log", "--table", "--from", "-
 
 /** The help is the only place that explains how the flags work together. */
 const DESCRIPTION = [
-  "Check a file, and print what it shows and whom you still have to trust. The exit code is 0, and \"ok\" in " +
+  'Check a file, and print what it shows and whom you still have to trust. The exit code is 0, and "ok" in ' +
     "--json is true, only if every part of the file is proven and meets all your demands. A genuine file with a " +
-    "limit exits with 1. The level \"asserted\" passes unless you give --level or --policy.",
+    'limit exits with 1. The level "asserted" passes unless you give --level or --policy.',
   "A genuine file may be about another key or time, so say what you asked for. Once you do, a file for a prefix " +
     "needs --prefix, a file for one table needs --table, and a file for one row needs --table and --key. A time " +
     "that you leave out is not checked, so give both --from and --to, or --at. A date means that whole day in " +
     "UTC. A time needs its zone. These flags count only on the command line.",
   "Type the key itself, without the quotes and escapes that the output adds. If a migration has changed the " +
     "codec of the keys, ask for the times before and after it, or for the whole map. For a codec of your own, " +
-    "give the stored bytes, as in --key '{\"hex\":\"3037\"}'.",
+    'give the stored bytes, as in --key \'{"hex":"3037"}\'.',
   "With --with, a node or a ledger also confirms that nothing is missing. A node with users needs the " +
     "credentials of a user who may get that proof, and a ledger needs --secrets. A consistency receipt confirms " +
     "only the changes that the file shows.",
@@ -64,7 +64,10 @@ export function addVerify(program: Command, io: Io): void {
       "demand that the file has the keys that begin with this text, or with these parts of a tuple",
     )
     .option("--log <name>", "demand that the file is about this audit log")
-    .option("--table <name>", "demand that the file is about this table of the log, and with --key about one row; capitals count, and any schema but public must be named")
+    .option(
+      "--table <name>",
+      "demand that the file is about this table of the log, and with --key about one row; capitals count, and any schema but public must be named",
+    )
     .option("--from <time>", "demand that the period begins with this day, or at this time", since)
     .option("--to <time>", "demand that the period ends with this day, or before this time", until)
     .addOption(atOption("demand that the file is about this moment"))

@@ -29,7 +29,10 @@ const FOR_A_LEDGER = ["--secrets", "--committed"];
 
 export function addLedgerOptions(command: Command): Command {
   return command
-    .option("--ledger <place>", "in place of a node: its directory, an archive, or a backup in a folder or at s3://; it must begin with entry 1")
+    .option(
+      "--ledger <place>",
+      "in place of a node: its directory, an archive, or a backup in a folder or at s3://; it must begin with entry 1",
+    )
     .option("--secrets <file>", "with --ledger: the file of `sealane ledger recover-secrets`")
     .addOption(mapOption())
     .option("--committed", "with --ledger: count every signed entry as committed, as a recovery does");

@@ -69,7 +69,10 @@ export function addRecordOptions(
 ): Command {
   return command
     .option("--record", record)
-    .option("--callers", "add the roles and credentials that each caller had at the time of the change; a file with a prefix gets none")
+    .option(
+      "--callers",
+      "add the roles and credentials that each caller had at the time of the change; a file with a prefix gets none",
+    )
     .option("--policy <file>", "record, wait for a quorum of these witnesses, and put their signatures into the file")
     .option("--checkpoints <place>", CHECKPOINTS)
     .addOption(

@@ -28,9 +28,7 @@ export function Changes({ map, onOpen, onMove }: Props) {
     const filters = filtersIn(form);
     const hasCaller = filters.caller !== undefined;
     setRefusal(
-      hasCaller
-        ? "A report proves that nothing is missing, so it has all callers. Empty the field Caller."
-        : undefined,
+      hasCaller ? "A report proves that nothing is missing, so it has all callers. Empty the field Caller." : undefined,
     );
     if (!hasCaller) audit.save({ ...filters, map });
   };
