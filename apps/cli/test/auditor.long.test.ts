@@ -101,13 +101,14 @@ test("after a restore, the current certificate verifies what was kept and shows 
   expect((await verify("link.txt")).out[0]).toMatch(/^consistency receipt ok/);
 });
 
-test("the commands and the program of the page for auditors work", async () => {
+test("the commands and the program of the pages for auditors work", async () => {
   const at = await newDirectory();
   const node = await run(at("node0"), "start", ...LISTEN);
   await node.auditor().check();
   await cp(at("node0/ledger"), at("old-disk"), { recursive: true });
   await cp(at("node0/service.pem"), at("service.pem"));
-  const page = await readFile(new URL("../../../docs/auditor.md", import.meta.url), "utf8");
+  const read = (name) => readFile(new URL(`../../../docs/${name}`, import.meta.url), "utf8");
+  const page = (await read("auditor.md")) + (await read("reference/reports.md"));
   await writeFile(at("contract.pdf"), "%PDF");
 
   const built = new URL("../../../packages/client/dist/", import.meta.url);

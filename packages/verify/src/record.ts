@@ -38,7 +38,7 @@ export async function compareRecord(
   return otherRecord(valid, "The record is false", "the record is not what was committed");
 }
 
-/** What `sealane proof file` writes to the ledger (docs/auditor.md). */
+/** What `sealane proof file` writes to the ledger (docs/reference/reports.md). */
 async function valueOfFile(salt: Uint8Array, file: NonNullable<VerifyOptions["record"]>): Promise<Uint8Array> {
   const digest = typeof file === "function" ? await file(salt) : hmac(sha256, salt, file);
   return utf8(JSON.stringify({ hmacSha256: hex(digest) }));

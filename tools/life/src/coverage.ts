@@ -14,9 +14,6 @@ const OTHER_TASKS: Readonly<Record<string, string>> = {
   "The examples": "It is no task.",
   "Found a service with three members": "Every life begins with it.",
   "Watch it": "It changes nothing.",
-  "See who decides": "It changes nothing.",
-  "Change your mind": "A ballot that is taken back has no effect.",
-  "Sign with a key that is not in a file": "The service gets the same ballot as with a key in a file.",
 };
 
 /** The columns that check each promise in docs/guarantees.md, or why no column does. */
@@ -27,7 +24,7 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "Reads are up to date": ["reads", "history"],
   "Appended records never change": ["events"],
   "A report tells erased details from lost ones": ["events"],
-  "The past stays readable": ["history", "copies"],
+  "The history stays readable": ["history", "copies"],
   "No write has a time in the future": ["times"],
   "A reader that resumes misses nothing": ["readers"],
   "Changes can be proven": ["proofs", "exports", "time stamps"],
@@ -42,7 +39,7 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "A condition is compare-and-set": "The gathered writes between the operations fail unless each version has lasted.",
   "Writes keep their order": "The gathered writes between the operations check it.",
   "A node without its files confirms nothing": "No operation does that. The tests of an embedded ledger do.",
-  "Untrusted nodes get no secrets": "It needs an attacker. The threat model names its tests.",
+  "Untrusted nodes get no secrets": "It needs an attacker. docs/spec/threats.md names its tests.",
   "Nodes come back by themselves": "The operations wait for it, so they fail without it.",
   "Damage is found": "No operation leaves damage behind. The tests of the ledger change every byte.",
   "Private maps are encrypted once": "It is about bytes, which no operation changes.",

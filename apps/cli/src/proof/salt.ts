@@ -1,7 +1,7 @@
 /**
- * The salt of a file's proof (docs/auditor.md). A record has `{"hmacSha256": …}`, the HMAC of the
- * file under a random salt. Only the proof has that salt, so nobody can test guesses against the
- * ledger.
+ * The salt of a file's proof (docs/reference/reports.md). A record has `{"hmacSha256": …}`, the
+ * HMAC of the file under a random salt. Only the proof has that salt, so nobody can test guesses
+ * against the ledger.
  */
 import { createHmac } from "node:crypto";
 import { createReadStream } from "node:fs";

@@ -23,9 +23,9 @@ export const PLANTED_SNAPSHOT = "snapshots/snapshot_900_901.committed";
 /** The nodes that Alice has let in, and not yet removed. */
 const trusted = new Set<string>();
 const TRIAL_MS_MAX = 40_000;
-const THREAT_MODEL = readFileSync(new URL("../../../../docs/threat-model.md", import.meta.url), "utf8");
+const THREATS = readFileSync(new URL("../../../../docs/spec/threats.md", import.meta.url), "utf8");
 /** These names stand in the first column of a table there. */
-const LISTED_INPUTS = [...THREAT_MODEL.matchAll(/(?<=^\|[^|\n]*)`([\w.-]+)\/?`/gm)].map(([, name]) => name);
+const LISTED_INPUTS = [...THREATS.matchAll(/(?<=^\|[^|\n]*)`([\w.-]+)\/?`/gm)].map(([, name]) => name);
 
 export interface Trial {
   readonly way: Way;
