@@ -269,7 +269,7 @@ tests:
         eval_time: 40m
         exp_samples:
           - { labels: '{alertname="SealanePastFetchStuck"}', value: 1 }
-  - name: the last node with the whole past is gone, after another was cut off from it
+  - name: the last node with the whole history is gone, after another was cut off from it
     interval: 1m
     input_series:
       - { series: 'sealane_first_seqno{job="sealane", instance="a"}', values: 500x60 }

@@ -75,7 +75,7 @@ groups:
             The log of the primary says whether the node is silent or slow. A silent one must be started
             again. For a slow one, look at its disk, its processor and its network.
       - alert: SealaneNodeLate
-        # A missing node is usually late too, and has its own alert.
+        # A missing node is usually lagging too, and has its own alert.
         expr: >-
           sealane_nodes_late > sealane_nodes_missing
           and on (job, namespace, service, instance) sealane_role{role="primary"} == 1
@@ -84,7 +84,7 @@ groups:
         annotations:
           summary: A node answers the primary {{ $labels.instance }}, but does not keep up.
           action: >-
-            `sealane status` names it, and says whether it gains. If it does not, look at its disk, its
+            `sealane status` names it, and says whether it catches up. If not, look at its disk, its
             processor and its network.
       - alert: SealaneNodeUnfit
         expr: sealane_nodes_unfit > 0
@@ -198,7 +198,7 @@ groups:
           summary: Node {{ $labels.instance }} lacks the entries before {{ $value }}, and gets none of them.
           action: >-
             The log of the node has the reason. Check the room on its disk, and that it reaches the other
-            nodes' addresses for clients. Until it has them, remove no node that has the whole past.
+            nodes' addresses for clients. Until it has them, remove no node that has the whole history.
       - alert: SealaneSlowDisk
         expr: histogram_quantile(0.99, sum by (job, namespace, service, instance, le) (rate(sealane_disk_sync_seconds_bucket[5m]))) > 0.1
         for: 10m

@@ -1,4 +1,4 @@
-/** Finds out for `status` which nodes are late. */
+/** Finds out for `status` which nodes are lagging. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Client, ClientError } from "@sealane/client";
 import { parseTxId } from "@sealane/wire";
@@ -36,8 +36,8 @@ export async function askLateness(
 }
 
 /**
- * Asks the nodes themselves, because a primary of an earlier release does not know who is late. In
- * an upgrade it is often the last node with that release.
+ * Asks the nodes themselves, because a primary of an earlier release does not know who is lagging.
+ * In an upgrade it is often the last node with that release.
  */
 async function compare(
   primary: NodeState,

@@ -20,7 +20,7 @@ it.each([
   expect(pastText(past(...firsts))).toMatch(text);
 });
 
-it("a late node does not count as whole", () => {
+it("a lagging node does not count as whole", () => {
   const late = [{ id: "node0", entries: 9, gainPerSecond: 0 }];
   expect(pastText({ ...past(1, 1, 1), late })).toBe("whole on 2 of 3 nodes");
   expect(pastText({ ...past(1, 50), late })).toMatch(/^UNCLEAR/);

@@ -12,7 +12,7 @@ import {
 } from "@sealane/wire/api";
 import type { Service } from "./connection.js";
 
-/** A node answers this question from its memory. */
+/** A node answers this request from its memory. */
 const TIMEOUT_MS = 3_000;
 
 /**
@@ -35,7 +35,7 @@ async function pastAt(client: Client): Promise<PastState | undefined> {
   }
 }
 
-/** The line `past` of `sealane status`. */
+/** The line `history` of `sealane status`. */
 export function pastText(past: PastState | undefined): string {
   const first = past && firstHeld(past);
   if (past === undefined || first === undefined) return "unknown";
@@ -48,7 +48,7 @@ export function pastText(past: PastState | undefined): string {
     return first === 1 ? text : `${lackText(past, first)}. ${text}`;
   }
   if (first === 1 && whole === 0)
-    return "UNCLEAR: only a late node has the first entries, and it may lack the next ones";
+    return "UNCLEAR: only a lagging node has the first entries, and it may lack the next ones";
   if (first === 1) return `whole on ${whole} of ${past.nodes.length} ${past.nodes.length === 1 ? "node" : "nodes"}`;
   return lackText(past, first);
 }

@@ -270,7 +270,7 @@ test("no command takes a backup for good that has been damaged since", async () 
   const lastChunk = chunks.findLastIndex((name) => name.endsWith(".committed"));
   await damaged(() => Promise.all(chunks.slice(lastChunk).map((name) => rm(at(`bad/ledger/${name}`)))));
   await fails("has noted that it had entry", "ledger", "verify", at("bad"));
-  await fails("a checkpoint shows that it has had entry", ...tryRestore, at("secrets"));
+  await fails("a progress file shows that it has had entry", ...tryRestore, at("secrets"));
   expect((await command(backUp)).code).toBe(0);
   expect((await command([...tryRestore, at("secrets")])).code).toBe(0);
 
@@ -278,7 +278,7 @@ test("no command takes a backup for good that has been damaged since", async () 
   expect(tail).toContain("tail_");
   await damaged(() => rm(tail));
   for (const path of ["bad", "bad/ledger"]) await fails("has noted that it had entry", "ledger", "verify", at(path));
-  await fails("a checkpoint shows that it has had entry", ...tryRestore, at("secrets"));
+  await fails("a progress file shows that it has had entry", ...tryRestore, at("secrets"));
   await damaged(async () => writeFile(tail, (await readFile(tail)).fill(7, 100, 104)));
   await fails("", "ledger", "verify", at("bad/ledger"));
   await fails(chunks.at(-1), ...backUp);

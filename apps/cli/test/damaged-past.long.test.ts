@@ -48,7 +48,7 @@ test.each(["with", "without"])("%s a page file, status fails from the discovery 
   await vi.waitUntil(() => node.vitals.hasScrubFailed, 60_000);
   const { code, out } = await status();
   expect(out).toMatch(/^service: .*damaged/m);
-  expect(out).toMatch(/^past: +DAMAGED on 1 node, and whole on 0 of 1/m);
+  expect(out).toMatch(/^history: +DAMAGED on 1 node, and whole on 0 of 1/m);
   expect(code).toBe(1);
   expect(JSON.parse((await status("--json")).out).ok).toBe(false);
   await node.stop();

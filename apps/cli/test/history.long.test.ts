@@ -95,7 +95,7 @@ test("files take the flags of a range", async () => {
   expect((await fromFiles("backup", "--newest-first", "--limit", "2")).out).toEqual(lines);
   expect((await fromFiles("backup", "--after", beforeLast.position)).out).toEqual([lines[0]]);
   expect(await fromFiles("backup", "--after", `${beforeLast.txId}-${"0".repeat(16)}`)).toEqual(
-    fails(/not have the position/),
+    fails(/not have the cursor/),
   );
   expect(await fromFiles("backup", "--to", "9000")).toEqual(fails(/before entry 9000/));
   expect(await fromFiles("backup", "--map", "ships")).toEqual(fails(/Check --map/));

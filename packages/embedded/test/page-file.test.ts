@@ -80,8 +80,8 @@ test("a small ledger has no page file", async () => {
 });
 
 const FAULTS = [
-  ["missing", /is missing or has no checkpoint/, (path) => rm(path)],
-  ["empty", /is missing or has no checkpoint/, (path) => truncate(path, 0)],
+  ["missing", /is missing or has no saved state/, (path) => rm(path)],
+  ["empty", /is missing or has no saved state/, (path) => truncate(path, 0)],
   ["cut", /its page \d+ is damaged/, (path) => truncate(path, 20_000)],
   ["another file", /damaged, or belongs to another node/, (path) => writeFile(path, "Dear diary")],
   [

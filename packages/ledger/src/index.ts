@@ -1,6 +1,10 @@
 /**
- * Entry point `@sealane/ledger`: reads and verifies a ledger, answers questions about its past, and
+ * Entry point `@sealane/ledger`: reads and verifies a ledger, answers queries of its history, and
  * builds receipts. It does no I/O: `@sealane/ledger/files` opens directories.
+ *
+ * Everybody can read public maps, and the sizes of private ones. Anyone who has the ledger secrets
+ * can read everything, and can encrypt false entries. Only the signatures of trusted nodes show
+ * which entries are real.
  */
 
 export type { Shown } from "@sealane/verify/parts";

@@ -30,5 +30,7 @@ test("believes a primary that knows who is late, whatever the number of entries"
   const state = stateOf(10);
   const look = (behind, late) => new Laggards(1).look(state, standingOf(state), new Map([[B, behind]]), late);
   expect(look(9_000, [])).toEqual([]);
-  expect(look(50, [{ id: B, entries: 40, gainPerSecond: -3 }])[0].message).toContain("lacks 40 entries, and falls behind by 3 a");
+  expect(look(50, [{ id: B, entries: 40, gainPerSecond: -3 }])[0].message).toContain(
+    "lacks 40 entries, and falls behind by 3 a",
+  );
 });

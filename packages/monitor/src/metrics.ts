@@ -190,7 +190,11 @@ function pastGauges(past: PastState, nodeId: string | undefined): readonly Gauge
   return [
     ...gaugeIf("first_seqno", "The first entry on this node's disk or in its archives.", own?.first),
     ...gaugeIf("first_on_disk_seqno", "The first entry on this node's disk.", own?.firstOnDisk),
-    ...gaugeIf("service_first_seqno", "The first entry that any node which answers has. 1 is the whole past.", first),
+    ...gaugeIf(
+      "service_first_seqno",
+      "The first entry that any node which answers has. 1 is the whole history.",
+      first,
+    ),
     ...(own ? repairGauges(own) : []),
   ];
 }

@@ -12,7 +12,10 @@ test("the log says once when a node fetches the past, when nobody has it, and wh
   expect([look(40, true), look(40, false), look(40, true), look(40, false)]).toEqual([[], [], [], []]);
   expect(look(40, false)).toEqual([expect.stringMatching(/^No node that answers has the entries before 40/)]);
   expect(look(40, false)).toEqual([]);
-  expect(look(1, true)).toEqual(["A node with the whole past answers again.", "This node now has the whole past."]);
+  expect(look(1, true)).toEqual([
+    "A node with the whole history answers again.",
+    "This node now has the whole history.",
+  ]);
   expect(look(1, true)).toEqual([]);
 });
 

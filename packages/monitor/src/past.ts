@@ -4,7 +4,7 @@ import { info, type LogLine } from "./log-lines.js";
 
 export class PastLines {
   readonly #looksMin: number;
-  /** How often in a row no node had the whole past. */
+  /** How often in a row no node had the whole history. */
   #looksWithout = 0;
   #isFetching = false;
 
@@ -25,7 +25,7 @@ export class PastLines {
     const hasWarned = this.#looksWithout >= this.#looksMin;
     this.#looksWithout = first === 1 ? 0 : this.#looksWithout + 1;
     const fields = { event: "service-past", first };
-    if (first === 1) return hasWarned ? [info("A node with the whole past answers again.", fields)] : [];
+    if (first === 1) return hasWarned ? [info("A node with the whole history answers again.", fields)] : [];
     if (this.#looksWithout !== this.#looksMin) return [];
     const message =
       `No node that answers has the entries before ${first}, so their values have no history and no proof. ` +
@@ -41,6 +41,6 @@ export class PastLines {
     }
     if (!this.#isFetching || own > 1) return [];
     this.#isFetching = false;
-    return [info("This node now has the whole past.", fields)];
+    return [info("This node now has the whole history.", fields)];
   }
 }

@@ -1,3 +1,4 @@
+/** Moves a service of release 0.4.0 to version 3 of the channel, under load. */
 import { connect } from "@sealane/client";
 import { expect, onTestFinished, test } from "vitest";
 import { FORMATS_NEWEST } from "../../../packages/node/src/core/state/formats.js";
@@ -38,7 +39,7 @@ test("a service of 0.4.0 ends on version 3 under load, also with nodes that were
   const fetching = fetchingClient({ name: "today", library: { client: { connect } } }, service.server());
   // The command and the client may be upgraded before the nodes, or stay when a node goes back.
   const expectStatus = async () => {
-    await until(async () => !(await TODAY.run("status", ...service.asking)).includes("late:"));
+    await until(async () => !(await TODAY.run("status", ...service.asking)).includes("lagging:"));
     for (const client of [clients[3], fetching]) expect((await client.state()).channels).toHaveLength(3);
   };
   await expectStatus();

@@ -28,7 +28,9 @@ export function addBackup(program: Command, io: Io): void {
     description:
       "Copy all committed entries and the snapshots of a node to a directory, and verify them there. Later runs copy only what is new. The " +
       "node may run meanwhile. The backup holds no keys: what is encrypted stays so. Back up any node, or several of them to the same place. " +
-      "If confirmed writes may be missing, the command copies what it can, and fails.",
+      "A node that is off or cut off does not hear of new commits, so choose one that runs.\n\n" +
+      "If confirmed writes may be missing, the command copies what it can, and fails. With --every, it reports each problem and " +
+      "continues, and its last run decides the exit code.",
     example: "backup /mnt/backup --data-dir ./node0",
   })
     .argument("<place>", "a directory, which is made if it does not exist, or s3://BUCKET/PREFIX")

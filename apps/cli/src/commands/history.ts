@@ -133,11 +133,11 @@ function addRangeOptions(command: Command): Command {
   return command
     .option("--from <seqno>", "the first entry (default: 1)", seqno)
     .addOption(
-      new Option("--after <position>", "continue after a position or transaction; it fails if a restore has lost that")
+      new Option("--after <cursor>", "continue after a cursor or transaction; it fails if a restore has lost that")
         .argParser(position)
         .conflicts("from"),
     )
-    .option("--positions", "print positions for --after, which no later transaction can have")
+    .option("--positions", "print a cursor for --after with each line; unlike a transaction id, it notices a restore")
     .option("--to <seqno>", "the last entry; the command waits for it (default: the last committed one)", seqno)
     .option("--newest-first", "start with the newest")
     .option("--serializable", "ask one node, even without a quorum; the newest changes may be missing")
@@ -153,7 +153,7 @@ function position(text: string): string {
     parsePosition(text);
     return text;
   } catch {
-    throw new InvalidArgumentError("Expected a position that --positions has printed, or a transaction such as 2.17.");
+    throw new InvalidArgumentError("Expected a cursor that --positions has printed, or a transaction such as 2.17.");
   }
 }
 
@@ -194,7 +194,7 @@ async function printEach<T extends { readonly position?: string }>(
     }
   } catch (cause) {
     if (errorCode(cause) === "conflict")
-      throw new CliError(`${sentenceOf(cause)} The flag for a position is --after`, { cause });
+      throw new CliError(`${sentenceOf(cause)} The flag for a cursor is --after`, { cause });
     if (watch === true && last !== undefined) io.warnLine(`sealane: to continue this watch, give --after ${last}`);
     throw cause;
   }

@@ -48,8 +48,11 @@ export function addLedger(program: Command, io: Io): void {
   addCommand(ledger, "archive", {
     summary: "move old entries to another directory",
     description:
-      "Move the files with entries before the oldest snapshot to another directory. The node then starts from the snapshot. Keep the moved " +
-      "files: without them nobody can verify the ledger from its first entry.",
+      "Move the files with entries before the oldest snapshot to another directory. The node may run meanwhile. Its file archives.json " +
+      "names that directory, so histories, proofs and backups still find the entries. Keep the moved files, and change the path in " +
+      "archives.json if you move them again. An attested node needs the directory as --archive instead.\n\n" +
+      "The command reads each file after the move, and fails if one is damaged. If you have interrupted it, run it again, and then run " +
+      "`sealane ledger verify`.",
     example: "ledger archive ./node0 /mnt/archive/node0",
   })
     .argument("<dir>", DIRECTORY)
@@ -64,7 +67,8 @@ export function addLedger(program: Command, io: Io): void {
     summary: "check all files now, and repair them from a backup",
     description:
       "Check every file of a node or a folder, and repair what is damaged or missing. Good entries come from the backup, and from the " +
-      "other nodes. The node may run meanwhile. The exit code is 1 unless all files are whole afterwards.",
+      "other nodes. A backup that is damaged in other places still helps. The node may run meanwhile. The exit code is 1 unless all " +
+      "files are whole afterwards, and the command then names the entries of which no copy is left.",
     example: "ledger repair ./node0 --from /mnt/backup",
   })
     .argument("<dir>", "the directory of a node, or the folder of an embedded ledger")

@@ -43,7 +43,7 @@ export function addNodeOptions(command: Command): Command {
     .option("--published-api <host:port>", "the address for clients, if it differs from --api", publishedAddress)
     .option(
       "--election-timeout <duration>",
-      `start an election after this time without a primary (default: ${durationText(electionTimeoutMs)})`,
+      `start an election after this time without a primary; between continents, give all nodes 5s and --heartbeat 500ms (default: ${durationText(electionTimeoutMs)})`,
       duration(1, TIME_MS_MAX),
     )
     .option(
@@ -54,7 +54,8 @@ export function addNodeOptions(command: Command): Command {
     .option(
       "--read-lease <percent>",
       "answer reads without asking other nodes. The number is the most that a clock may run fast or slow. " +
-        "It takes effect when the primary and a majority of the nodes have this option (default: off)",
+        "It takes effect when the primary and a majority of the nodes have this option. Such a primary cannot hand over, so each " +
+        "of its restarts costs an election (default: off)",
       wholeNumber(1, DRIFT_PERCENT_MAX),
     )
     .option(

@@ -40,7 +40,12 @@ export function addRestore(program: Command, io: Io): void {
     .description(
       "With the recovery file of a folder, make that folder again and end. With the keys of members, start a new node as the only one of its " +
         "service, and run until you stop it. The command first says what will be lost. The ledger gets a new service.pem, which auditors, " +
-        "clients and new nodes need. Users and members who were removed after the backup come back.",
+        "clients and new nodes need. Users and members who were removed after the backup come back.\n\n" +
+        "With --api, the command also starts the node of a folder. If the backup ends before the folder was served, it then needs " +
+        "--app sealane/log, or --public to let everybody in. Without --service-cert or a recovery file, only the backup says whose it " +
+        "is, so compare the fingerprint that the command prints.\n\n" +
+        "If the backup is damaged, the command fails, and names the --to that accepts the loss. You can repeat an interrupted restore. " +
+        "If it had almost finished, restore into a new directory.",
     )
     .argument(
       "<place>",
@@ -60,7 +65,11 @@ export function addRestore(program: Command, io: Io): void {
         "key",
       ),
     )
-    .option("--to <tx>", "keep nothing that is later than this transaction (default: keep everything)", txId)
+    .option(
+      "--to <tx>",
+      "keep nothing that is later than this transaction; back the result up to a new place (default: keep everything)",
+      txId,
+    )
     .option("--embedded", "make a folder for `open`, also without a recovery file")
     .option("--dry-run", "only check the backup, and say what will be lost")
     .addOption(new Option("--preview", "the older name of --dry-run").hideHelp())

@@ -31,7 +31,7 @@ import { backupOf, backupText, type KeptBackup } from "../served-log/kept-backup
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
-/** The primary answers this question from its memory. */
+/** The primary answers this request from its memory. */
 const UPGRADE_TIMEOUT_MS = 3_000;
 const NOT_HEALTHY = "the service is not healthy. The first lines of its status say why";
 
@@ -40,7 +40,9 @@ export function addStatus(program: Command, io: Io): void {
     summary: "show whether the service works, and its nodes",
     description:
       "Show whether the service can commit writes, the state of one node, its connections, and all nodes that it knows. The list includes " +
-      "nodes that ask to join. The exit code is 1 if the service cannot commit, if it has no node to spare that keeps up and can lead, if a node has a damaged file or may have lost entries, if no node has the oldest entries, or if the backup of a served log fails.",
+      "nodes that ask to join. A node is lagging if it lacks an entry that was committed two seconds ago. The exit code is 1 if the " +
+      "service cannot commit, if it has no node to spare that keeps up and can lead, if a node has a damaged file or may have lost " +
+      "entries, if no node has the oldest entries, or if the backup of a served log fails. Scripts should read --json.",
     example: "status --url https://127.0.0.1:8002 --service-cert service.pem",
   }).option(
     "--json",
@@ -54,7 +56,7 @@ export function addStatus(program: Command, io: Io): void {
       // The node of a folder may have started only for this command. A read waits until it leads.
       if (options.dataDir !== undefined) await upgradeOf(client);
       const node = await client.state();
-      // Such a node answers no other question.
+      // Such a node answers no other request.
       if (awaitsRepair(node)) return { node };
       const network = await networkWithJoiners(client, service);
       const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
@@ -154,7 +156,7 @@ export function statusLines(
   const rows: Row[] = [
     ["service", reason],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),
-    ...lateTexts(lateness).map((text) => ["late", text] satisfies [string, string]),
+    ...lateTexts(lateness).map((text) => ["lagging", text] satisfies [string, string]),
     ...stuckNodes(lateness).map((id) => rowOf("stuck", id, network)),
     ...nodesWithGaps(node, past).map((id) => rowOf("gap", id, network)),
     ...unableToLead(upgrade).map((id) => rowOf("unfit", id, network)),
@@ -169,7 +171,7 @@ export function statusLines(
     ["primary", network.primary ?? "unknown"],
     ["primary api", network.primaryApi ?? "unknown"],
     ["snapshot", snapshotText(node.snapshots)],
-    ["past", pastText(past)],
+    ["history", pastText(past)],
     ...holdingRows("repair", lastRepairText),
     ["disk", DISK_TEXTS[node.disk ?? "ok"]],
     ["formats", formatsText(upgrade)],

@@ -40,7 +40,9 @@ export function addVotes(program: Command, io: Io): void {
     summary: "vote to remove a node for good",
     description:
       "Vote to remove a node. It cannot come back under the same id. Keep it running until `sealane status` shows it as retired, because the " +
-      "service may need it until then.",
+      "service may need it until then.\n\n" +
+      "The service refuses if no running majority would be left, or while no other node has this one's old entries. In the second " +
+      "case the command waits as long as --timeout says. A silent node can always be removed, but keep its directory if the command warns.",
     example: `remove 3f…e1 ${EXAMPLE_FLAGS}`,
   }).argument("<node-id>", SHOWN_ID, nodeId);
   addVote(io, remove, (node: NodeId) => ({

@@ -11,7 +11,7 @@ import { warnOfLedgerTime } from "../ledger-time.js";
 import { findingText, readKeptFile } from "./contains.js";
 import { readLedgerSecrets } from "./secrets.js";
 
-const ARCHIVE_ADVICE = "Put their files back, or mend the paths in archives.json";
+const ARCHIVE_ADVICE = "Put their files back, or fix the paths in archives.json";
 const LOST_ADVICE = "Copy their files back from a backup, or from where you have moved them";
 
 export interface VerifyOptions {

@@ -52,7 +52,7 @@ export async function runCrowd(system: System, causeFaults = killAndSuspend) {
 export async function expectCrowdLosesNothing(system: System, causeFaults = killAndSuspend): Promise<void> {
   const { folder, steps, faults } = await runCrowd(system, causeFaults);
   // A holder may die before the first checkpoint. No fault may damage one.
-  expect(steps.filter(({ rebuilds }) => rebuilds && !/has no checkpoint/.test(rebuilds))).toEqual([]);
+  expect(steps.filter(({ rebuilds }) => rebuilds && !/has no saved state/.test(rebuilds))).toEqual([]);
   const history = new History();
   const begun = new Map();
   for (const step of steps.filter(({ id }) => id).sort((a, b) => a.at - b.at)) {

@@ -275,7 +275,9 @@ async function copy(run: Run, place: BackupPlace, options: BackupOptions, warnin
     await place.write(checkpointFile(checkpoint)).catch((error: unknown) => {
       // Another run has written the same file.
       if (errorCode(error) === "ENOENT") return;
-      warnings.push(`the next run verifies these entries again, because a checkpoint failed: ${errorMessage(error)}`);
+      warnings.push(
+        `the next run verifies these entries again, because its progress file was not written: ${errorMessage(error)}`,
+      );
     });
   if (lastSigned !== undefined && lastSigned.seqno > Math.max(checkpoint?.seqno ?? 0, ...names.ends)) {
     const end = { name: endName(lastSigned.seqno), size: 0, read: async () => new Uint8Array() };

@@ -120,7 +120,9 @@ test("only a step that was asked for fails a run that has copied everything", as
   const early = { ...nodeWith(Object.fromEntries(chunks.slice(1).map((name) => [name, undefined]))) };
   await backUp({ ...early, isCommitStored: false, snapshots: memorySource(new Map()) }, place, options);
   const { warnings } = await backUp(nodeWith(), { ...place, write }, options);
-  expect(warnings).toEqual(["a checkpoint failed", "no note of its end"].map((text) => expect.stringContaining(text)));
+  expect(warnings).toEqual(
+    ["its progress file was not written", "no note of its end"].map((text) => expect.stringContaining(text)),
+  );
   const locked = { ...place, remove: refuse };
   expect((await backUp(nodeWith(), locked, options)).warnings).toEqual([expect.stringContaining("cannot be removed")]);
   const pruning = backUp(nodeWith(), locked, { ...options, snapshotsKept: 2 });

@@ -35,7 +35,7 @@ export async function readArchiveNote(directory: string, disk: Disk = nodeDisk):
   const { version, last, folders } = fieldsOf(parsed(await file.read(0, NOTE_BYTES_MAX)));
   const isList = Array.isArray(folders) && folders.every((folder) => typeof folder === "string");
   if (version === 1 && typeof last === "number" && isList) return { last, folders };
-  throw new LedgerError("corrupt", `${path} is damaged. Mend it, or remove it and start the node with --archive`);
+  throw new LedgerError("corrupt", `${path} is damaged. Fix it, or remove it and start the node with --archive`);
 }
 
 /** Does nothing unless the ledger belongs to a node. */

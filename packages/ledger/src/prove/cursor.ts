@@ -31,7 +31,7 @@ export function* openCursor(prover: Prover | KeylessProver, question: string, cu
   // The second HMAC keeps the time of the comparison from revealing the right MAC.
   const blind = (bytes: Uint8Array): Uint8Array => prover.suite.hmacSha256(SECRET_LABEL, bytes);
   if (at < 1 || !equalBytes(blind(fromHex(mac)), blind(yield* macOf(prover, question, at, text))))
-    throw new RangeError("the cursor is not from a page with this question");
+    throw new RangeError("the cursor is not from a page with this query");
   return text.split("-");
 }
 

@@ -108,7 +108,10 @@ export class VerifierWalk {
       readTable(() => fromBase64(tree)),
     );
     if (this.#tree.size !== last + 1)
-      throw new LedgerError("bad-tree", `the checkpoint at entry ${last} has a tree with ${this.#tree.size} leaves`);
+      throw new LedgerError(
+        "bad-tree",
+        `the saved progress at entry ${last} has a tree with ${this.#tree.size} leaves`,
+      );
     this.#firstSeqno = last + 1;
     this.#lastSeqno = last;
     this.#lastView = lastView;

@@ -164,7 +164,7 @@ async function problemsOf(
   const missing = await missingFromArchives(dataDir.ledgerPath, startsAt, dataDir.disk);
   if (missing !== undefined) {
     const what = `the node's archives (${missing.folders.join(", ")}) lack ${entries({ first: missing.from, last: startsAt - 1 })}`;
-    problems.push(`${what}. Put their files back, or mend the paths in archives.json`);
+    problems.push(`${what}. Put their files back, or fix the paths in archives.json`);
   }
   return problems;
 }

@@ -67,7 +67,7 @@ export async function prepareRestoreIn(environment: Environment, request: Restor
     // A ledger that has lost its end looks whole. Only a note beside it shows that.
     const what =
       lacking("its node has noted the commit of", noted) ??
-      lacking("a checkpoint shows that it has had", checkpointed) ??
+      lacking("a progress file shows that it has had", checkpointed) ??
       loss?.what ??
       plan.damage;
     if (what !== undefined)

@@ -135,7 +135,7 @@ export async function historyFromLedger(options: LedgerHistoryOptions): Promise<
   const current = spkiHash(suite, certificate.publicKey.spki);
   const serviceAt = (seqno: number): string => formers.find(({ until }) => until >= seqno)?.id ?? current;
   if (after !== undefined && !(afterView === after.txId.view && serviceAt(from - 1).startsWith(after.service ?? "")))
-    throw new LedgerError("not-found", `this ledger does not have the position ${options.after}`);
+    throw new LedgerError("not-found", `this ledger does not have the cursor ${options.after}`);
   return {
     changes: kept.inOrder().map((change) => shown(change, map, formatPosition(change, serviceAt(change.seqno)))),
     last,
@@ -163,7 +163,7 @@ function checked(options: LedgerHistoryOptions) {
   try {
     after = options.after === undefined ? undefined : parsePosition(options.after);
   } catch {
-    throw bad("after", 'must be a position, or a transaction such as "2.17"');
+    throw bad("after", 'must be a cursor, or a transaction such as "2.17"');
   }
   if (after !== undefined && options.from !== undefined) throw bad("after", 'does not go with "from"');
   const from = options.from ?? (after?.txId.seqno ?? 0) + 1;

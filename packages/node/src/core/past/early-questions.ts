@@ -41,7 +41,7 @@ export class EarlyQuestions implements Waiting {
     const machine = this.#machine;
     const now = Math.max(machine.agreedTime(nowMs), machine.awaitsTime ? machine.timeOfDay(nowMs) : 0);
     if (error.time > now + CLOCKS_DIFFER_MS_MAX) throw error;
-    if (this.#held.size >= QUESTIONS_MAX) throw overloaded("Too many questions wait for a time that has not come.");
+    if (this.#held.size >= QUESTIONS_MAX) throw overloaded("Too many queries wait for a time that has not come.");
     const early = { time: error.time, deadlineMs: nowMs + WAIT_MS_MAX, client, ask };
     this.#held.set(client.id, early);
     this.#plan(early, nowMs);

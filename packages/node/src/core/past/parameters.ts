@@ -1,4 +1,4 @@
-/** Reads the parameters of questions about the past (docs/reference/api.md#the-past). */
+/** Reads the parameters of questions about the past (docs/reference/api.md#history). */
 
 import { fromBase64, parseTxId, utf8, WireError } from "@sealane/wire";
 import { HISTORY_PAGE_ITEMS_MAX, type Position, parsePosition, READ_AFTER } from "@sealane/wire/api";
@@ -44,7 +44,7 @@ export function positionsIn(
       return text === undefined ? undefined : parsePosition(text);
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      throw malformed(`${what} must be the position of an item, or a transaction such as 2.17.`);
+      throw malformed(`${what} must be the cursor of an item, or a transaction such as 2.17.`);
     }
   };
   return {

@@ -64,7 +64,7 @@ export class Positions {
 
   #refusal(what: string, until: number | undefined): RequestError {
     if (until === undefined)
-      return new RequestError("conflict", `${what} Check the position, and that it is from this service.`);
+      return new RequestError("conflict", `${what} Check the cursor, and that it is from this service.`);
     const txId = this.#txIdAt(until);
     const why = `The service was restored or recovered, and has lost what came after ${formatTxId(txId)}.`;
     const advice = `Undo or compare what you have read after that transaction. Then continue after ${this.of(until)}.`;

@@ -33,7 +33,7 @@ const SCANNED_BYTES_MAX = 4 * 1_048_576;
 
 /** A turn also ends with the entry that exceeds `bytesPerTurn`. */
 const QUEUES = {
-  histories: { runningPerSender: 4, bytesPerTurn: 128 * 1024, startCost: 1, full: "questions about the past" },
+  histories: { runningPerSender: 4, bytesPerTurn: 128 * 1024, startCost: 1, full: "history queries" },
   /** A proof hashes what it reads, and the service signs it. */
   proofs: { runningPerSender: 2, bytesPerTurn: 32 * 1024, startCost: SIGNATURE_COST, full: "requests for proofs" },
 } as const;

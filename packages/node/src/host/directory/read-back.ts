@@ -125,7 +125,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     const isAtCheckpoint = checkpoint !== undefined && whyNot === undefined;
     // A new ledger and a small one have no page file, so a missing one is not always worth a word.
     const isExpected = pages !== undefined && purpose === "resume" && lastSeqno >= firstSeqno;
-    let untold = isExpected && !isAtCheckpoint ? (whyNot ?? "it is missing or has no checkpoint") : undefined;
+    let untold = isExpected && !isAtCheckpoint ? (whyNot ?? "it is missing or has no saved state") : undefined;
     const tell = (): void => {
       if (untold !== undefined) dataDir.observer?.({ type: "rebuilding", why: untold, atMs: nowMs() });
       untold = undefined;

@@ -65,7 +65,7 @@ export function keysQuestion(asking: Asking, map: string, query: Query): Questio
     }
     return answerUpTo(candidates.hasMore() ? last : undefined);
   }
-  return { what: "the past of this map", begin: search, partial: () => last && answerUpTo(last) };
+  return { what: "the history of this map", begin: search, partial: () => last && answerUpTo(last) };
 }
 
 export function keysAnswer(items: readonly string[], next: Uint8Array | undefined): Answer {

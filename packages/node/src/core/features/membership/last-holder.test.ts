@@ -8,7 +8,7 @@ function removal(firsts, late) {
   return () => assertNotLastHolder("node0", holdings, () => "answers", 0);
 }
 
-it("a late node does not make the last holder of old entries removable", () => {
+it("a lagging node does not make the last holder of old entries removable", () => {
   expect(removal([1, 1, 50], [])).not.toThrow();
   expect(removal([1, 1, 1], ["node1"])).not.toThrow();
   expect(removal([1, 1, 50], ["node1"])).toThrow("Only this node holds the entries 1 to 49");
@@ -16,5 +16,5 @@ it("a late node does not make the last holder of old entries removable", () => {
 
 it("a new primary waits until it knows who is late, if a gap is possible", () => {
   expect(removal([1, 1, 1], undefined)).not.toThrow();
-  expect(removal([1, 1, 50], undefined)).toThrow("are late, or have not said yet");
+  expect(removal([1, 1, 50], undefined)).toThrow("are lagging, or have not said yet");
 });

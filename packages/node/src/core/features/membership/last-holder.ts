@@ -40,7 +40,7 @@ export function assertNotLastHolder(
   }
   const what =
     only === undefined
-      ? "The other nodes are late, or have not said yet which entries they hold"
+      ? "The other nodes are lagging, or have not said yet which entries they hold"
       : `Only this node holds the entries ${only.first} to ${only.last}, which the other nodes are still fetching`;
   const advice = 'Vote again when "sealane status" shows that another node has them';
   throw new RequestError("overloaded", `${what}. ${advice}. ${otherWay}`);
