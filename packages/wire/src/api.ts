@@ -122,19 +122,10 @@ export {
 export { type LedgerTime, ledgerTimeText, parseLedgerTime } from "./api/ledger-time.js";
 export { type MemberKeys, parseMemberKeys } from "./api/member-keys.js";
 export { memberPass, memberPassBytes } from "./api/member-pass.js";
-export { callerText, migrationCaller, migrationOf } from "./callers/migration-caller.js";
 export { isName, isRecordKey, isStoredKey, KEY_CHARS_MAX, KEY_RULE, nameRule, USER_ID_CHARS_MAX } from "./api/names.js";
 export { firstHeld, type Holding, heldOnlyBy, type PastState, parseHolding, parsePastState } from "./api/past.js";
 export { formatPosition, type Position, parsePosition, READ_AFTER } from "./api/position.js";
 export { applySchema, type Schema, schemaResult } from "./api/schema.js";
-export {
-  countsForMajorities,
-  type MissingNode,
-  missingText,
-  SILENT_MS_MAX,
-  type Standing,
-  standingOf,
-} from "./health/standing.js";
 export {
   type ChannelState,
   type DiskState,
@@ -164,3 +155,12 @@ export {
   type UsersPage,
 } from "./api/users.js";
 export { writeJson } from "./api/write-json.js";
+export { callerText, migrationCaller, migrationOf } from "./callers/migration-caller.js";
+export {
+  countsForMajorities,
+  type MissingNode,
+  missingText,
+  SILENT_MS_MAX,
+  type Standing,
+  standingOf,
+} from "./health/standing.js";

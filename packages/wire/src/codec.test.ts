@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { Reader, Writer } from "./codec.js";
 import { WireError } from "./base/errors.js";
+import { Reader, Writer } from "./codec.js";
 
 const bytes = fc.uint8Array({ maxLength: 20 });
 const u64 = fc.oneof(fc.maxSafeNat(), fc.constantFrom(0, 2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER));

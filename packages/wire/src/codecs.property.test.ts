@@ -2,6 +2,8 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { concatBytes, hex } from "./base/bytes.js";
+import { WireError } from "./base/errors.js";
+import { type NodeId, nodeIdFromBytes, seqno, VIEW_MAX, view } from "./base/ids.js";
 import {
   decodeHandshake,
   decodeRecordTrailer,
@@ -11,8 +13,6 @@ import {
   encodeRecordTrailer,
   encodeResponseUnsigned,
 } from "./channel/handshake.js";
-import { WireError } from "./base/errors.js";
-import { type NodeId, nodeIdFromBytes, seqno, VIEW_MAX, view } from "./base/ids.js";
 import type { ConsensusMessage, ElectionType } from "./messages/consensus.js";
 import { consensusHeaderBytes, decodeConsensus, encodeConsensus } from "./messages/consensus.js";
 import { decodeForwardedHeader, encodeForwardedHeader } from "./messages/forwarded.js";

@@ -1,9 +1,9 @@
 /** The signed votes of members: `POST /governance/ballots`. */
 import { ADDRESS_CHARS_MAX, formatAddress, splitAddress } from "../base/address.js";
 import { fromHex, utf8 } from "../base/bytes.js";
-import { Writer } from "../codec.js";
 import { WireError } from "../base/errors.js";
 import { isNodeId } from "../base/ids.js";
+import { Writer } from "../codec.js";
 import {
   base64Text,
   documentParser,

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { fromHex, fromUtf8 } from "./bytes.js";
 import { Reader } from "../codec.js";
+import { decodeForwardedHeader, encodeForwardedHeader } from "../messages/forwarded.js";
+import { fromHex, fromUtf8 } from "./bytes.js";
 import type { WireErrorCode } from "./errors.js";
 import { view } from "./ids.js";
-import { decodeForwardedHeader, encodeForwardedHeader } from "../messages/forwarded.js";
 
 const header = (): Uint8Array => encodeForwardedHeader({ type: "calls", view: view(1) });
 const patched = (at: number, value: number): Uint8Array => {

@@ -10,8 +10,8 @@
  * are ignored. Only the limit on the length of a field is new. The channel is stricter.
  */
 
-import { Reader, Writer } from "../codec.js";
 import { WireError } from "../base/errors.js";
+import { Reader, Writer } from "../codec.js";
 
 const VERSION = 1;
 const INIT = 0;

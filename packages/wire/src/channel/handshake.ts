@@ -18,10 +18,10 @@
  * This codec checks kinds and lengths. The channel checks keys, certificates and signatures.
  */
 
-import { Reader, Writer } from "../codec.js";
 import { WireError } from "../base/errors.js";
 import type { NodeId } from "../base/ids.js";
 import { NODE_ID_BYTES, nodeIdBytes, nodeIdFromBytes } from "../base/ids.js";
+import { Reader, Writer } from "../codec.js";
 
 const VERSION = 2;
 const VERSION_HYBRID = 3;

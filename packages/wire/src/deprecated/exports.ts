@@ -84,6 +84,12 @@ export {
   type WriteAnswer,
 } from "../api.js";
 export {
+  /** @deprecated A node id has 32 bytes. */
+  NODE_ID_BYTES,
+  /** @deprecated Use `parseNodeId(hex(bytes))`. */
+  nodeIdFromBytes,
+} from "../base/ids.js";
+export {
   /** @deprecated A key share has 97 bytes. */
   KEY_SHARE_BYTES,
 } from "../channel/handshake.js";
@@ -147,12 +153,6 @@ export {
   /** @deprecated Import it from `@sealane/wire/codec`. */
   Writer,
 } from "../codec.js";
-export {
-  /** @deprecated A node id has 32 bytes. */
-  NODE_ID_BYTES,
-  /** @deprecated Use `parseNodeId(hex(bytes))`. */
-  nodeIdFromBytes,
-} from "../base/ids.js";
 export {
   /** @deprecated Import it from `@sealane/wire/messages`. */
   type AppendEntries,

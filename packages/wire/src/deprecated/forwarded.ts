@@ -9,10 +9,10 @@
  *     response         u64 sessionId | u32 status | blob32 body
  */
 import { fromUtf8, utf8 } from "../base/bytes.js";
-import { CERTIFICATE_BYTES_MAX } from "../channel/handshake.js";
-import { Reader, Writer } from "../codec.js";
 import { WireError } from "../base/errors.js";
 import type { View } from "../base/ids.js";
+import { CERTIFICATE_BYTES_MAX } from "../channel/handshake.js";
+import { Reader, Writer } from "../codec.js";
 import type { LayoutOptions } from "../messages/frame.js";
 import { isStatus, METHOD_BYTES_MAX, wrongTarget } from "../session/calls.js";
 

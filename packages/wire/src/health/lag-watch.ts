@@ -3,8 +3,9 @@
  * a busy service always lack the newest entries, so what counts is the age of the missing entries,
  * and not their number.
  */
-import type { NodeId } from "../base/id-schemas.js";
+
 import type { PastState } from "../api/past.js";
+import type { NodeId } from "../base/id-schemas.js";
 
 export type LateNode = NonNullable<PastState["late"]>[number];
 

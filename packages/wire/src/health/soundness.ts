@@ -2,10 +2,11 @@
  * Says whether a service can commit and can lose a node, taking into account the nodes that lag or
  * cannot lead.
  */
-import type { LateNode } from "./lag-watch.js";
-import { countsForMajorities, levelText, type Standing, standingOf, waitingText } from "./standing.js";
+
 import type { NodeState } from "../api/state.js";
 import { type UpgradeState, unableToLead } from "../api/upgrade.js";
+import type { LateNode } from "./lag-watch.js";
+import { countsForMajorities, levelText, type Standing, standingOf, waitingText } from "./standing.js";
 
 export interface Soundness extends Standing {
   /** False if the service cannot commit, or has no node to spare that keeps up and can lead. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { type NodeState, parseNodeState } from "../api/state.js";
 import { soundnessOf } from "./soundness.js";
 import { missingText, standingOf } from "./standing.js";
-import { type NodeState, parseNodeState } from "../api/state.js";
 
 const [A, B, C] = ["a", "b", "c"].map((digit) => digit.repeat(64)) as [string, string, string];
 

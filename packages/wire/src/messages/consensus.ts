@@ -23,9 +23,10 @@
  * These functions check the form of a message. The consensus core decides what it means and whether
  * it is out of date.
  */
-import { Reader, Writer } from "../codec.js";
+
 import { WireError } from "../base/errors.js";
 import type { Seqno, View } from "../base/ids.js";
+import { Reader, Writer } from "../codec.js";
 import type { LayoutOptions } from "./frame.js";
 
 export const ELECTION_PRE_VOTE = 0;

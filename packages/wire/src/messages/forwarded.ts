@@ -7,9 +7,10 @@
  *
  * Format 0 is that of version 1 (docs/spec/channel-v1.md §10). This codec refuses it.
  */
-import { Reader, Writer } from "../codec.js";
+
 import { WireError } from "../base/errors.js";
 import type { View } from "../base/ids.js";
+import { Reader, Writer } from "../codec.js";
 
 const CALLS = 4;
 const REPLIES = 5;

@@ -11,9 +11,9 @@
  * The sender only claims its id. The channel proves it when it opens the payload.
  */
 import { utf8 } from "../base/bytes.js";
-import { Reader, Writer } from "../codec.js";
 import { WireError } from "../base/errors.js";
 import { type NodeId, parseNodeId } from "../base/ids.js";
+import { Reader, Writer } from "../codec.js";
 
 export const FRAME_CHANNEL = 0;
 export const FRAME_CONSENSUS = 1;

@@ -9,8 +9,8 @@
  *               headers, as in a call | u32 length ‖ body
  */
 import { fromUtf8 } from "../base/bytes.js";
-import { Reader, Writer } from "../codec.js";
 import { WireError } from "../base/errors.js";
+import { Reader, Writer } from "../codec.js";
 
 /** Maximum length of a path, including its query. */
 export const CALL_PATH_BYTES_MAX = 8 * 1024;

@@ -9,8 +9,9 @@
  *
  * A list from a client has at most `SESSION_CALLS_MAX` items.
  */
-import { Reader, Writer } from "../codec.js";
+
 import { WireError } from "../base/errors.js";
+import { Reader, Writer } from "../codec.js";
 import {
   type Call,
   capacityOf,
