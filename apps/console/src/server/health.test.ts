@@ -85,7 +85,10 @@ test.each([
   const late = [{ id: "c", entries: 70, gainPerSecond: 5 }];
   const health = healthOf({ states, isConfirmed: true, stalledMs: 0, upgrade: undefined, late });
   expect(health).toMatchObject({ state: expected, detail });
-  expect(health.nodes[2]).toMatchObject({ state: "warn", note: expect.stringContaining("70 entries, and catches up by 5") });
+  expect(health.nodes[2]).toMatchObject({
+    state: "warn",
+    note: expect.stringContaining("70 entries, and catches up by 5"),
+  });
 });
 
 test.each([
