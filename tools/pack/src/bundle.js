@@ -11,6 +11,7 @@ import { isBuiltin } from "node:module";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
+import { writeEntries } from "./entries.js";
 import { BUNDLE, bundledEntries, COMMONJS, readManifest, readParts } from "./layout.js";
 
 const WORKSPACE = fileURLToPath(new URL("../../..", import.meta.url));
@@ -57,9 +58,14 @@ const minify = {
   mangle: { toplevel: false, keepNames: true },
   codegen: { removeWhitespace: false, asciiOnly: true },
 };
-refuseCycles(
-  (await modules.write({ ...common, dir: join(root, BUNDLE), codeSplitting, minify, polyfillRequire: false })).output,
-);
+const { output } = await modules.write({
+  ...common,
+  dir: join(root, BUNDLE),
+  codeSplitting,
+  minify,
+  polyfillRequire: false,
+});
+refuseCycles(output);
 
 const commonjs = await bundleOf(
   entries.filter(({ program }) => program === undefined),
@@ -69,6 +75,8 @@ const commonjs = await bundleOf(
 const options = { ...common, dir: join(root, COMMONJS), codeSplitting, dynamicImportInCjs: false };
 refuseCycles((await commonjs.write({ ...options, format: "cjs", exports: "named" })).output);
 
+const withDefault = output.filter((file) => file.type === "chunk" && file.isEntry && file.exports.includes("default"));
+writeEntries(root, parts, new Set(withDefault.map(({ name }) => name)));
 for (const { name, program } of entries) {
   if (program === undefined) continue;
   const path = posix.relative(posix.dirname(program), `${BUNDLE}/${name}.js`);

@@ -3,6 +3,9 @@
  * in `dist/<folder>`, and its entry points mirror theirs: `sealane/node/testing` is
  * `@sealane/node/testing`. A path that ends in `/internal` is only for sibling packages. Its modules
  * are in the package, and no entry point leads to them.
+ *
+ * Each entry point has a small file at its own path in three folders named `entries`. That file
+ * repeats the exports of the real one, so one pattern in package.json finds them all.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -27,6 +30,12 @@ import { join, posix } from "node:path";
  * @property {string} source - Its folder in the workspace, such as `packages/node`.
  * @property {string} target - Its folder in the package `sealane`, such as `dist/node`.
  * @property {Manifest} manifest
+ *
+ * @typedef {object} EntryPoint
+ * @property {string} path - Its key in `exports`, such as `./node/testing`.
+ * @property {string} file - Its compiled module in the package, or a plain file such as a page.
+ * @property {string} [bundled] - Its name in the bundles. A plain file has none.
+ * @property {string | undefined} [browser] - The module that browsers get instead.
  */
 
 /** Where Node.js finds the entry points, see `bundle.js`. */
@@ -57,30 +66,93 @@ export function readParts(root) {
 }
 
 /**
- * Returns the fields of the package.json of `sealane` that lead to its files.
+ * Lists the entry points of the package `sealane`.
  * @param {readonly Part[]} parts
+ * @returns {readonly EntryPoint[]}
  */
 export function entryPoints(parts) {
-  /** @type {Record<string, string | object>} */
-  const exports = {};
-  /** @type {Record<string, string[]>} */
-  const types = {};
-  /** @type {Record<string, string>} */
-  const bin = {};
-  for (const { target, manifest } of parts) {
-    if (!manifest.name.startsWith("@sealane/")) continue; // `sealane init` stands for `create-sealane`
+  return parts.flatMap(({ target, manifest }) => {
+    if (!manifest.name.startsWith("@sealane/")) return []; // `sealane init` stands for `create-sealane`
     const prefix = AT_THE_TOP.includes(manifest.name) ? "." : manifest.name.replace("@sealane", ".");
-    for (const [path, entry] of offeredBy(manifest)) {
-      const name = prefix + path.slice(1);
-      exports[name] = moved(entry, target);
-      if (typeof entry !== "string") types[name.slice(2)] = [commonTypesOf(entry, target)];
-    }
-    for (const [name, file] of Object.entries(manifest.bin ?? {})) bin[name] = posix.join(target, file);
-  }
-  // TypeScript ignores `exports` with `"moduleResolution": "node"`, the default for CommonJS up to 5.9.
-  const { "": [main] = [], ...others } = types;
-  const old = { main: `./${COMMONJS}/embedded-index.js`, types: main, typesVersions: { "*": others } };
-  return { ...old, exports: { ...exports, "./package.json": "./package.json" }, bin };
+    return offeredBy(manifest).map(([subpath, entry]) => {
+      const found = { path: prefix + subpath.slice(1), file: posix.join(target, fileOf(entry)) };
+      if (typeof entry === "string") return found;
+      const browser = entry.browser && posix.join(target, fileOf(entry.browser));
+      return { ...found, bundled: bundledName(target, entry.default), browser };
+    });
+  });
+}
+
+/**
+ * Returns the fields of the package.json of `sealane` that lead to its files. One pattern serves
+ * all modules. Only the main one, one with a variant for browsers, and plain files have own lines.
+ * @param {readonly Part[]} parts
+ */
+export function manifestFields(parts) {
+  const all = entryPoints(parts);
+  const { file = "", bundled } = all.find(({ path }) => path === ".") ?? {};
+  // Most programs import only this one, so it leads straight to its files.
+  const main = conditions(file, `${BUNDLE}/${bundled}.js`, `${COMMONJS}/${bundled}.js`);
+  const others = conditions(...formsOf("./*"));
+  const own = all.flatMap(({ path, file, bundled, browser }) => {
+    if (bundled === undefined) return [[path, `./${file}`]];
+    return browser === undefined ? [] : [[path, { browser: `./${browser}`, ...conditions(...formsOf(path)) }]];
+  });
+  const programs = parts.flatMap(({ target, manifest }) =>
+    Object.entries(manifest.name.startsWith("@sealane/") ? (manifest.bin ?? {}) : {}).map(([name, file]) => [
+      name,
+      posix.join(target, file),
+    ]),
+  );
+  return {
+    // TypeScript ignores `exports` with `"moduleResolution": "node"`, the default for CommonJS up to
+    // 5.9. It applies this pattern to the path in `types` too, so that path must match as it is.
+    main: main.require.default,
+    types: main.require.types,
+    typesVersions: { "*": { "*": [others.require.types, "./*"] } },
+    exports: { ".": main, "./*": others, ...Object.fromEntries(own), "./package.json": "./package.json" },
+    bin: Object.fromEntries(programs),
+  };
+}
+
+/**
+ * Says where an entry point is as single modules, as a bundle, and as CommonJS.
+ * @param {string} path - Such as `./node/testing`, or the pattern `./*`.
+ * @returns {[module: string, bundled: string, commonjs: string]}
+ */
+export function formsOf(path) {
+  const inFolder = (/** @type {string} */ folder) => posix.join(folder, "entries", `${path}.js`);
+  return [inFolder("dist"), inFolder(BUNDLE), inFolder(COMMONJS)];
+}
+
+/**
+ * Node.js, Bun, Deno and bundlers can `require` a module. So their programs have one copy of each
+ * class. Only loaders like that of Jest get the CommonJS.
+ * @param {[module: string, bundled: string, commonjs: string]} files
+ */
+function conditions(...files) {
+  const [module, bundled, commonjs] = files.map((file) => `./${file}`);
+  const types = typesOf(files[0]);
+  return {
+    require: {
+      types: `./${commonPlaceOf(types)}`,
+      node: { "module-sync": bundled, module: bundled, bun: bundled, deno: bundled, default: commonjs },
+      module,
+      default: commonjs,
+    },
+    default: { types: `./${types}`, node: bundled, default: module },
+  };
+}
+
+/** @param {string} module */
+export function typesOf(module) {
+  return module.replace(/\.js$/, ".d.ts");
+}
+
+/** Returns what one file of the package writes to import another. @param {string} from @param {string} to */
+export function importPath(from, to) {
+  const path = posix.relative(posix.dirname(from), to);
+  return JSON.stringify(path.startsWith(".") ? path : `./${path}`);
 }
 
 /**
@@ -91,34 +163,6 @@ function offeredBy({ exports = {} }) {
   return Object.entries(exports).filter(
     ([path, entry]) => path !== "./package.json" && !path.endsWith("/internal") && !fileOf(entry).startsWith("./src/"),
   );
-}
-
-/**
- * Node.js, Bun, Deno and bundlers can `require` a module. So their programs have one copy of each
- * class. Only loaders like that of Jest get the CommonJS.
- * @param {Target} entry @param {string} folder
- */
-function moved(entry, folder) {
-  const inFolder = (/** @type {string} */ file) => `./${posix.join(folder, file)}`;
-  if (typeof entry === "string") return inFolder(entry);
-  const { types = entry.default, browser } = entry;
-  const name = bundledName(folder, entry.default);
-  const [bundled, commonjs] = [`./${BUNDLE}/${name}.js`, `./${COMMONJS}/${name}.js`];
-  return {
-    ...(browser && { browser: inFolder(fileOf(browser)) }),
-    require: {
-      types: commonTypesOf(entry, folder),
-      node: { "module-sync": bundled, module: bundled, bun: bundled, deno: bundled, default: commonjs },
-      module: inFolder(entry.default),
-      default: commonjs,
-    },
-    default: { types: inFolder(types), node: bundled, default: inFolder(entry.default) },
-  };
-}
-
-/** @param {Exclude<Target, string>} entry @param {string} folder */
-function commonTypesOf({ types, default: code }, folder) {
-  return `./${commonPlaceOf(posix.join(folder, types ?? code))}`;
 }
 
 /** `dist/kv/dist/index.d.ts` has a copy in `dist/commonjs/kv/dist`. @param {string} file */
@@ -171,8 +215,11 @@ export function withRelativeImports(code, file, parts) {
     const part = parts.find(({ manifest }) => manifest.name === name);
     const entry = part?.manifest.exports?.[`.${path}`];
     if (part === undefined || entry === undefined) throw new Error(`${file} imports ${all}, which is not public`);
-    const to = posix.relative(posix.dirname(file), posix.join(part.target, fileOf(entry)));
-    return JSON.stringify(to.startsWith(".") ? to : `./${to}`);
+    const to = posix.join(part.target, fileOf(entry));
+    // To write a user's declarations, TypeScript must name our types through a file that it has
+    // loaded and that `exports` leads to. So our declarations import each other through those files.
+    const offered = file.endsWith(".d.ts") ? entryPoints([part]).find((each) => each.file === to) : undefined;
+    return importPath(file, offered === undefined || offered.path === "." ? to : formsOf(offered.path)[0]);
   };
   return code
     .split("\n")

@@ -9,6 +9,7 @@ import { chromium } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readManifest } from "../src/layout.js";
 import { runChannelExample } from "./channel-example.js";
+import { testEntryPaths } from "./entry-paths.js";
 import { makeRepository, npmInstall, ROOT, type Shell, sh, start } from "./machine.js";
 import { ANY_PORT, followFirstBlock, newUser, submit } from "./new-user.js";
 import { TOOLS, testUsersTools } from "./users-tools.js";
@@ -19,7 +20,7 @@ const TIMEOUT_MS = 1_200_000;
 const RUN_MS_MAX = TIMEOUT_MS - 120_000;
 /** How long the browser waits for something on the page. */
 const WAIT = { timeout: 300_000 };
-const { version, exports = {}, bin = {} } = readManifest(ROOT);
+const { version, bin = {} } = readManifest(ROOT);
 const launch = chromiumLaunch();
 /** Packing finds here what the build of this clone has compiled. */
 const compiled = { TURBO_CACHE_DIR: join(ROOT, ".turbo/cache") };
@@ -74,16 +75,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       await start(`sealane start --app sealane/audit/app --data-dir audit-node ${ports}`, user)(/The node runs/);
     });
 
-    test("every entry point and program loads", async () => {
-      // These need a page or a running test, and their files are enough.
-      const onlyFound = /\.(html|js|json|py)$|^\.\/(receipt|sim\/vitest|(crypto|transport)\/testing)$/;
-      const lines = Object.keys(exports).map((path) =>
-        onlyFound.test(path)
-          ? `fs.statSync(new URL(import.meta.resolve("sealane${path.slice(1)}")));`
-          : `await import("sealane${path.slice(1)}");`,
-      );
-      await writeFile(join(project.cwd, "all.js"), ['import fs from "node:fs";', ...lines].join("\n"));
-      await sh("node all.js", project);
+    test("every program loads", async () => {
       for (const name of Object.keys(bin)) expect(await sh(`${name} --help`, user)).toMatch(/usage/i);
     });
 
@@ -164,6 +156,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       await npmInstall(`${packed} ${TOOLS}`, project);
     }, TIMEOUT_MS);
     testUsersTools(() => project);
+    testEntryPaths(() => project);
   });
 
   test("the Containerfile's commands give a node that runs without root", async () => {

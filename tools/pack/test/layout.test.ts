@@ -4,7 +4,15 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { bundledEntries, entryPoints, readManifest, readParts, withRelativeImports } from "../src/layout.js";
+import {
+  bundledEntries,
+  entryPoints,
+  formsOf,
+  manifestFields,
+  readManifest,
+  readParts,
+  withRelativeImports,
+} from "../src/layout.js";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
@@ -19,15 +27,15 @@ function pinned(names: readonly string[], prefix = "") {
 test("the package.json at the root has the entry points and programs of all public packages", () => {
   const { main, types, typesVersions, exports, bin } = sealane;
   // The order of conditions matters.
-  expect(JSON.stringify(exports["."])).toBe(JSON.stringify(entryPoints(parts).exports["."]));
-  expect({ main, types, typesVersions, exports, bin }).toEqual(entryPoints(parts));
+  expect(JSON.stringify(exports)).toBe(JSON.stringify(manifestFields(parts).exports));
+  expect({ main, types, typesVersions, exports, bin }).toEqual(manifestFields(parts));
 });
 
 test("the package `sealane` exports no /internal path, and its own modules still reach one", () => {
-  expect(Object.keys(sealane.exports ?? {}).filter((path) => /\/internal\b/.test(path))).toEqual([]);
+  expect(entryPoints(parts).filter(({ path }) => /\/internal\b/.test(path))).toEqual([]);
   const exports = { ".": { default: "./dist/index.js" }, "./internal": { default: "./dist/internal.js" } };
   const kv = [{ source: "packages/kv", target: "dist/kv", manifest: { name: "@sealane/kv", version: "1", exports } }];
-  expect(Object.keys(entryPoints(kv).exports)).toEqual(["./kv", "./package.json"]);
+  expect(entryPoints(kv).map(({ path }) => path)).toEqual(["./kv"]);
   expect(bundledEntries(kv).map(({ name }) => name)).toEqual(["kv-index"]);
   expect(withRelativeImports('import "@sealane/kv/internal";', "dist/cli/dist/a.js", kv)).toBe(
     'import "../../kv/dist/internal.js";',
@@ -46,7 +54,11 @@ test("the package.json at the root has their dependencies, in the versions of th
 
 test("bundlers may leave out what a program does not use, except for the web component", () => {
   const withEffects = parts.filter(({ manifest }) => Array.isArray(manifest.sideEffects));
-  expect(sealane.sideEffects).toEqual(withEffects.map(({ target }) => `./${target}/dist/*.js`));
+  const entries = entryPoints(withEffects).filter(({ file }) => file.endsWith("/index.js"));
+  expect(sealane.sideEffects).toEqual([
+    ...withEffects.map(({ target }) => `./${target}/dist/*.js`),
+    ...entries.map(({ path }) => `./${formsOf(path)[0]}`),
+  ]);
 });
 
 test("all packages have one version, and the changelog begins with it", () => {

@@ -38,8 +38,8 @@ test("S3 is missing, and the message says how to add it", async () => {
 });
 
 test("the program of sealane/operate backs up to S3, publishes a log and runs a witness", async () => {
-  const readme = await readFile(join(ROOT, "packages/operate/README.md"), "utf8");
-  const [, program = ""] = /```js\n(.*?)\n```/s.exec(readme) ?? [];
+  const page = await readFile(join(ROOT, "docs/reference/operate.md"), "utf8");
+  const [, program = ""] = /```js\n(.*?)\n```/s.exec(page) ?? [];
   expect(program.split("\n").length).toBeLessThanOrEqual(20);
   // The test before this one has put the S3 client beside the package for all projects.
   const cwd = join((await sh("npm root -g", user)).trim(), "..", "operator");

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { freePorts } from "../../../packages/node/src/testing.js";
 import { packBuilt } from "./built-package.js";
+import { MODULES } from "./entry-paths.js";
 import { npmInstall, type Shell, sh } from "./machine.js";
 import { newUser } from "./new-user.js";
 import { folderIn, NEXT_ENV, PRINTED, ROUTE, STRICT, serving, TYPED, writeFiles } from "./users-tools.js";
@@ -129,10 +130,17 @@ test.each(["main.cts", "main.mts"])("the types that %s gets have no mistake of t
   await sh(`npx tsc --module node16 ${STRICT} --noEmit typed/${file}`, project);
 });
 
+test.each(["library.cts", "library.mts"])("%s can declare types that it has not imported", async (file) => {
+  const library = `import { read } from "sealane/node/app";
+    export const stateOf = (...[{ handler }]: Parameters<typeof read>) => null! as Parameters<typeof handler>[0];`;
+  const shell = await folderIn(project, `declared-${file}`, { [file]: library });
+  await sh(`tsc --module node16 ${STRICT} --skipLibCheck --declaration --emitDeclarationOnly ${file}`, shell);
+  expect(await sh("cat library.d.*", shell)).toContain('import("sealane/kv")');
+});
+
 test("publint finds nothing in the packed file", () => sh(`npx publint run ${packed} --strict`, project));
 
 test("each entry point has the right types for each resolution", async () => {
-  // These are files to copy or to serve.
-  const files = "receipt/sealane-receipt.js receipt/receipt.html sim/simulator.html verify/verify.py";
-  await sh(`npx attw ${packed} --exclude-entrypoints ${files}`, project);
+  // The tool does not look behind a pattern by itself.
+  await sh(`npx attw ${packed} --entrypoints ${MODULES.map(({ path }) => path).join(" ")}`, project);
 });
