@@ -12,7 +12,7 @@ import { need } from "@sealane/test-support/programs";
 import { expect, onTestFinished, test } from "vitest";
 import { finished, MAIN } from "./command.js";
 
-const PAGES = ["operations.md", "planned-changes.md", "disasters.md", "backup.md"];
+const PAGES = ["operations.md", "planned-changes.md", "reference/commands.md", "disasters.md", "backup.md"];
 /** The pages have some hundred commands. On a busy machine each takes many seconds. */
 const RUN_MS_MAX = 1_800_000;
 /** Lets the shell make networks, also without root. */

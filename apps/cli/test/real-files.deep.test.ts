@@ -148,7 +148,7 @@ describe("files from OpenSSL", () => {
       softhsm2-util --init-token --free --label ada --pin 246810 --so-pin 5678
       openssl pkey -in ada.key -out ada.p8
       softhsm2-util --import ada.p8 --token ada --label ada --id 01 --pin 246810`);
-    const guide = readFileSync(new URL("../../../docs/planned-changes.md", import.meta.url), "utf8");
+    const guide = readFileSync(new URL("../../../docs/reference/commands.md", import.meta.url), "utf8");
     const [printed] = /--sign-with 'pkcs11-tool[^']+'/.exec(guide) ?? [];
     const { stdout } = await onTerminal(
       `sealane user add cy --member ada.crt ${printed}`,

@@ -122,7 +122,7 @@ export const OPERATIONS: Readonly<Record<string, Operation>> = {
     },
   },
   "power cut": { needs: "cutPowerInCheckpoint", run: cutPowerAtEachStep },
-  "late node": {
+  "lagging node": {
     needs: "startOnBadLine",
     async run({ service }) {
       const late = service.anyNode();

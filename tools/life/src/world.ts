@@ -97,7 +97,7 @@ export interface World {
    */
   burst?(puts: readonly Put[]): unknown[];
   /**
-   * Starts a node that is far behind on a line so bad that it takes a snapshot, and then mends the
+   * Starts a node that is far behind on a line so bad that it takes a snapshot, and then fixes the
    * line. Only the simulator can do that.
    */
   startOnBadLine?(node: NodeNumber): void;
