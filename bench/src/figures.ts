@@ -11,7 +11,7 @@ import { drawLife, lifeTable } from "./million/report.js";
 import { comparisonTable, type Row, type TableFigures } from "./table/report.js";
 
 const ROOT = new URL("../../", import.meta.url);
-const PAGE = "docs/performance.md";
+const PAGES = ["docs/performance.md", "bench/RESULTS.md"];
 
 interface Conditions {
   /** When, where and with what the figures were measured, as a sentence. */
@@ -110,7 +110,8 @@ export async function documents(): Promise<ReadonlyMap<string, string>> {
     ["rebuild", [rebuild.conditions, ...measureTable(rebuild.sections.flatMap(({ measures }) => measures))]],
     ["million", [million.conditions, ...lifeTable(million)]],
   ]);
-  const texts = new Map([[PAGE, fill(await readFile(new URL(PAGE, ROOT), "utf8"), blocks)]]);
+  const texts = new Map<string, string>();
+  for (const page of PAGES) texts.set(page, fill(await readFile(new URL(page, ROOT), "utf8"), blocks));
   for (const [name, chart] of drawLife(million)) texts.set(`docs/performance/${name}.svg`, chart);
   return texts;
 }

@@ -42,7 +42,7 @@ interface CompareOptions extends Omit<TableOptions, "peer"> {
 }
 
 const program = new Command("pnpm bench").description(
-  "Measure Sealane beside its peers. docs/performance.md explains the results.",
+  "Measure Sealane beside its peers. bench/RESULTS.md explains the results.",
 );
 
 bench("etcd", "Sealane beside etcd (default)", { isDefault: true })
@@ -130,7 +130,7 @@ bench("tenants", "a rare tag and a small tenant's month among a million events; 
   .action((options: Options & { readonly project: string }) =>
     print(benchTenants(options.quick, options.project), options),
   );
-bench("log", "questions to an audit log with ten million events; it takes about an hour and 20 GB")
+bench("log", "queries to an audit log with ten million events; it takes about an hour and 20 GB")
   .requiredOption("--project <dir>", "a folder in which sealane and better-sqlite3 are installed")
   .action((options: Options & { readonly project: string }) =>
     print(benchLog(options.quick, options.project), options),
@@ -143,7 +143,7 @@ bench("cache", "three nodes that hold many times their cache; fails if they hold
 
 program
   .command("million")
-  .description("follow a service with a million keys, and draw charts for docs/performance.md")
+  .description("follow a service with a million keys, and draw charts for bench/RESULTS.md")
   .option("--minutes <n>", "how long it is under load", count, 60)
   .option("--keys <n>", "how many keys it holds", count, 1_000_000)
   .option("--per-second <n>", "how many operations begin in a second; half of them are writes", count, 2_000)

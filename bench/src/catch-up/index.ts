@@ -8,7 +8,7 @@ import { Relays } from "../relays/relays.js";
 import { type SealaneServers, startSealane } from "../servers/sealane.js";
 import { bestRate, pauseWithoutOther, returnUnderLoad, type Setup } from "./trials.js";
 
-/** What docs/disasters.md advises for nodes that are far apart. */
+/** What the help of `--election-timeout` advises for nodes that are far apart. */
 const CONTINENTS = { electionTimeoutMs: 5_000, heartbeatMs: 500 };
 const RATE_KEPT_MIN = 0.7;
 const RECEIVED_MAX = 1.2;
