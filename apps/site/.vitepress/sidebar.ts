@@ -12,28 +12,20 @@ export function sidebar(): DefaultTheme.SidebarItem[] {
   });
   const docs = (...names: readonly string[]) => names.map((name) => `docs/${name}.md`);
   return [
-    group("Start", ["README.md", ...docs("start", "install", "tutorial")], false),
-    group("Concepts", docs("concepts", "guarantees", "threat-model", "comparisons", "performance"), false),
-    group("Build", docs("embedded", "personal-data", "applications", "audit-log", "audit-log-database"), false),
+    group("Start", ["README.md", ...docs("start", "install", "tutorial", "concepts", "ccf", "comparisons")], false),
+    group("Audit log", docs("embedded", "deploying", "personal-data", "audit-log", "retention"), false),
+    group("Build", docs("applications", "console"), false),
     group(
       "Operate",
-      docs(
-        "operations",
-        "planned-changes",
-        "troubleshooting",
-        "backup",
-        "disasters",
-        "console",
-        "upgrading",
-        "attestation",
-      ),
+      docs("operations", "backup", "planned-changes", "troubleshooting", "disasters", "upgrading", "attestation"),
       false,
     ),
     group("Prove", docs("auditor", "witnesses"), false),
-    group("Reference", [...pagesIn("docs/reference"), "apps/site/reference/README.md"]),
+    group("Understand", docs("guarantees", "threat-model", "performance", "architecture", "design"), false),
+    group("Reference", [...pagesIn("docs/reference"), "bench/RESULTS.md", "apps/site/reference/README.md"]),
     group("Examples", readmesIn("examples")),
     group("Packages", [...readmesIn("packages"), "apps/cli/README.md"]),
-    group("How it works", docs("architecture", "design", "testing")),
+    group("Project", ["CONTRIBUTING.md", ...docs("testing"), "SECURITY.md", "CHANGELOG.md"]),
     group("Specifications", pagesIn("docs/spec")),
   ];
 }

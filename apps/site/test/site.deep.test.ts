@@ -77,7 +77,7 @@ const SIMULATIONS = [
     mend: insert("if (tx.map(transfers).has(id)) return;", "tx.map(transfers).put(id, 10);"),
   },
   {
-    page: "/applications.html",
+    page: "/reference/simulator.html",
     found: "nothing was written for four seconds",
     mend: (frame: FrameLocator) =>
       frame

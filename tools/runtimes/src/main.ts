@@ -1,6 +1,6 @@
 /**
  * `pnpm runtimes [PROGRAM…]`: tries the packages on `node`, `deno` and `bun` of this machine, and
- * on other programs that you name. Prints the table of `docs/install.md`.
+ * on other programs that you name. Prints the table of `docs/reference/platforms.md`.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -20,7 +20,10 @@ export interface Runtime {
 const task = (name: string) => [fileURLToPath(new URL(`../dist/tasks/${name}.js`, import.meta.url))];
 const command = dirname(createRequire(import.meta.url).resolve("@sealane/cli/package.json"));
 
-/** What is tried, by the name of its column in `docs/install.md`: a file and its arguments. */
+/**
+ * What is tried, by the name of its column in `docs/reference/platforms.md`: a file and its
+ * arguments.
+ */
 export const TASKS: Readonly<Record<string, readonly string[]>> = {
   "call a service": task("client"),
   "run nodes": task("node"),

@@ -1,4 +1,4 @@
-/** `docs/install.md` is true for the runtimes of this machine. */
+/** `docs/reference/platforms.md` is true for the runtimes of this machine. */
 
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -12,7 +12,7 @@ const TIMEOUT_MS = 1_200_000;
 
 /** The cells of the table, by the name of the runtime. */
 async function readTable(): Promise<ReadonlyMap<string, readonly string[]>> {
-  const text = await readFile(new URL("../../../docs/install.md", import.meta.url), "utf8");
+  const text = await readFile(new URL("../../../docs/reference/platforms.md", import.meta.url), "utf8");
   const rows = text.split("\n").filter((line) => line.startsWith("|"));
   const cells = rows.map((row) => row.split("|").map((cell) => cell.trim()));
   return new Map(cells.map(([, name = "", ...rest]) => [name, rest.slice(0, -1)]));
