@@ -15,7 +15,7 @@ const PASSES_MAX = 6;
 const SWEEP_STEPS_MAX = 100;
 
 /**
- * Mends each table in a transaction of its own. A table that is locked stays as it is, and `check`
+ * Repairs each table in a transaction of its own. A table that is locked stays as it is, and `check`
  * names it. One table that fails does not keep the others from their turn.
  */
 export async function mend({ query, signal }: OpenLog, tries = 1): Promise<void> {
@@ -64,7 +64,7 @@ export async function settle(log: OpenLog, patienceMs: number, onStep?: (table: 
 }
 
 /**
- * Yields the steps of a comparison that make progress, and waits or mends between the others. It
+ * Yields the steps of a comparison that make progress, and waits or repairs between the others. It
  * ends early if the table cannot be read, or once it has waited for `patienceMs`.
  */
 export async function* patiently<Row extends Step>(

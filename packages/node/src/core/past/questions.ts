@@ -86,7 +86,7 @@ export class Questions implements Feature {
       try {
         question = questionOf({ past, parts: this.#parts, keptLinks: this.#keptLinks, nowMs, timeOfDay });
       } catch (error) {
-        // A time that has come already is refused for another reason, which no wait can mend.
+        // A time that has come already is refused for another reason, which no wait can fix.
         // Neither can a wait move the clock of a test.
         if (!(error instanceof NotYetError) || error.time <= timeOfDay || config.timeOfDayMs !== undefined) throw error;
         this.#early.add(error, client, nowMs, (atMs) => this.ask(request, client, atMs, questionOf, end));

@@ -72,7 +72,7 @@ export class Archive {
     return this.#sound;
   }
 
-  /** Notices files that have come, gone or been mended. @param movedMs - When chunks last came. */
+  /** Notices files that have come, gone or been fixed. @param movedMs - When chunks last came. */
   async look(movedMs: number): Promise<void> {
     const changes = this.#isFolder
       ? await this.#patience.run(() => changesOf(this.#disk, this.name)).catch(() => "")
