@@ -1,5 +1,5 @@
 /**
- * Refuses a question about a time that the stamps cannot answer (docs/guarantees.md#clocks).
+ * Refuses a question about a time that the stamps cannot answer (docs/spec/life.md §4).
  *
  * While the ledger's time is ahead, a write gets a later time than the true one. So a change that
  * seems to come after a moment may have happened before it. Only an entry between the two with a

@@ -1,5 +1,5 @@
 /**
- * Decides which time a new entry gets (docs/guarantees.md#clocks).
+ * Decides which time a new entry gets (docs/spec/life.md §4).
  *
  * The ledger's time never runs backwards. So a stamp that is too early heals with the next entry,
  * and one that is too late stops the time until the clocks reach it. In doubt, the earlier time
