@@ -138,7 +138,10 @@ export function txIdAfter({ after, from }: Pick<RangeOptions, "after" | "from">)
   try {
     return parsePosition(after).txId;
   } catch (cause) {
-    throw malformed('"after" must be the cursor in the field "position" of an item, or a transaction id such as "2.17"', cause);
+    throw malformed(
+      '"after" must be the cursor in the field "position" of an item, or a transaction id such as "2.17"',
+      cause,
+    );
   }
 }
 
