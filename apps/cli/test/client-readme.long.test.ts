@@ -1,6 +1,10 @@
-/** The client does not depend on the node, so its README meets a real service here. */
+/** The client does not depend on the node, so its examples meet a real service here. */
 import { startCluster } from "@sealane/node/testing";
 import { runWithService } from "@sealane/test-support/readme";
 
-const readme = new URL("../../../packages/client/README.md", import.meta.url);
-runWithService(readme, new URL("..", import.meta.url), () => startCluster({ nodes: 2, electionTimeoutMs: 60_000 }));
+const pages = [
+  new URL("../../../packages/client/README.md", import.meta.url),
+  new URL("../../../docs/reference/client.md", import.meta.url),
+];
+for (const page of pages)
+  runWithService(page, new URL("..", import.meta.url), () => startCluster({ nodes: 2, electionTimeoutMs: 60_000 }));

@@ -48,7 +48,7 @@ test("the queries of the manual erase and hold what it says", { timeout: 180_000
     return ours;
   }
 
-  const manual = await readFile(new URL("../../../docs/personal-data.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../../docs/retention.md", import.meta.url), "utf8");
   // An editor on Windows saves them in this way.
   for (const [, query, name] of manual.matchAll(/```sql\n(-- (\S+)\n[^`]*)```/g))
     await writeFile(at(name), `\ufeff${query.replaceAll("\n", "\r\n")};`);

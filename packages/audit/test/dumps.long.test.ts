@@ -14,7 +14,7 @@ import { useServer } from "./server.js";
 const USERS = "create table users (id int primary key, password text); insert into users values (1, 'hunter2')";
 const WATCHED = { tables: { users: { omit: ["password"] } } };
 const SECRET = "select settings->>'secret' as secret from sealane_audit.tables";
-const MANUAL = await readFile(new URL("../../../docs/audit-log-database.md", import.meta.url), "utf8");
+const MANUAL = await readFile(new URL("../../../docs/reference/audit-log.md", import.meta.url), "utf8");
 const { server, newDatabase, exported, checked } = useServer();
 
 describe("the manual's dump", () => {

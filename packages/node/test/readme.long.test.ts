@@ -1,4 +1,4 @@
-/** Runs the three-node program of the README as its readers do, with the built package. */
+/** Runs the three-node program of examples/greetings as its readers do, with the built package. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -10,6 +10,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { call, memberKey, signedBy, temporaryDir } from "./support.js";
 
 const PACKAGE = fileURLToPath(new URL("..", import.meta.url));
+const README = new URL("../../../examples/greetings/README.md", import.meta.url);
 
 /** Starts the program, and reads the first line that it prints. */
 async function start(program: string, ...args: string[]) {
@@ -26,7 +27,7 @@ async function start(program: string, ...args: string[]) {
 }
 
 it("three nodes run the program of the README", async () => {
-  const [, text = ""] = /^```js\n(.*?)^```$/ms.exec(readFileSync(join(PACKAGE, "README.md"), "utf8")) ?? [];
+  const [, text = ""] = /^```js\n(.*?)^```$/ms.exec(readFileSync(README, "utf8")) ?? [];
   const folder = join(PACKAGE, ".sealane", "three-nodes");
   mkdirSync(folder, { recursive: true });
   const program = join(folder, "my-app.js");

@@ -4,7 +4,7 @@ import path from "node:path";
 import { publishedFolders, readManifest } from "./checkout.js";
 
 /** These tests read a README, or need a built page and a browser. */
-const LEFT_OUT = /(readme|guide|browser)(\.long)?\.test\.ts$/;
+const LEFT_OUT = /(readme|guide|reference|simulator|browser)(\.long)?\.test\.ts$/;
 
 /**
  * @returns the files by their path. `texts/` has the examples of each page. `examples/` has the
@@ -24,6 +24,8 @@ export function recordPrograms(root: string): ReadonlyMap<string, string> {
 
   addBlocks("README.md", "texts/front-page");
   addBlocks("docs/applications.md", "texts/applications");
+  for (const page of ["applications", "client", "simulator"])
+    addBlocks(`docs/reference/${page}.md`, `texts/reference-${page}`);
   // The README of a command shows contributors its sources, which no user can import.
   for (const folder of publishedFolders(root).filter((each) => readManifest(each).exports?.["."] !== undefined)) {
     addBlocks(path.relative(root, path.join(folder, "README.md")), `texts/${path.basename(folder)}`);

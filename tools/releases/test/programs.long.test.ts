@@ -9,7 +9,7 @@ import { entryPoints } from "../src/checkout.js";
 import { REPOSITORY, recordPath, versionsWith } from "../src/release.js";
 import { programsOf, testProgramsOf } from "./programs.js";
 
-/** The type errors that follow from an exception in docs/upgrading.md. These programs still run. */
+/** These type errors follow from docs/reference/releases.md. The programs still run. */
 const EXPECTED_ERRORS: Readonly<Record<string, readonly string[]>> = {
   // The field `signature` of an entry is now `isSignature`.
   "0.1.0": ["21,15", "22,51", "30,35"].map((place) => `texts/consensus/example-1.ts(${place})`),

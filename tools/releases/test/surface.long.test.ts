@@ -12,7 +12,7 @@ const CORE_NAMES_MAX = 322;
 
 const surface = openSurface(REPOSITORY);
 const breaksByVersion = await findBreaks(TODAY, surface);
-const guide = readFileSync(path.join(REPOSITORY, "docs/upgrading.md"), "utf8");
+const guide = readFileSync(path.join(REPOSITORY, "docs/reference/releases.md"), "utf8");
 
 test("the first five releases are recorded", () => {
   expect([...breaksByVersion.keys()].slice(0, 5)).toEqual(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"]);
@@ -59,7 +59,7 @@ describe.each([...breaksByVersion])("%s", (version, breaks) => {
     expect(stale, `Remove these from tools/releases/testdata/${version}/exceptions.json`).toEqual([]);
   });
 
-  test("docs/upgrading.md names every exception, in a row with its kind", () => {
+  test("docs/reference/releases.md names every exception, in a row with its kind", () => {
     expect(KINDS).toEqual(expect.arrayContaining(Object.keys(exceptions)));
     const section = guide.split(/^## /m).find((text) => text.startsWith(`Exceptions for ${version}\n`)) ?? "";
     const rows = section.split("\n").map((row) => row.split(/\s*(?<!\\)\|\s*/));

@@ -1,0 +1,3 @@
+import { runReadme } from "@sealane/test-support/readme";
+
+runReadme(new URL("../../../docs/reference/applications.md", import.meta.url), new URL("..", import.meta.url));
