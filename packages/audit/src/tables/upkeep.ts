@@ -15,8 +15,8 @@ const PASSES_MAX = 6;
 const SWEEP_STEPS_MAX = 100;
 
 /**
- * Repairs each table in a transaction of its own. A table that is locked stays as it is, and `check`
- * names it. One table that fails does not keep the others from their turn.
+ * Repairs each table in a transaction of its own. A table that is locked stays as it is, and
+ * `check` names it. One table that fails does not keep the others from their turn.
  */
 export async function mend({ query, signal }: OpenLog, tries = 1): Promise<void> {
   const failures: unknown[] = [];
