@@ -59,7 +59,17 @@ export function entryPoints(root: string): readonly EntryPoint[] {
  */
 export function rootEntryPoints(root: string): readonly string[] {
   const { name, exports = {} } = readManifest(root);
-  return Object.keys(exports).map((subpath) => name + subpath.slice(1));
+  const subpaths = Object.keys(exports).flatMap((subpath) => (subpath === "./*" ? behindPattern(root) : subpath));
+  return [...new Set(subpaths)].map((subpath) => name + subpath.slice(1));
+}
+
+/**
+ * Lists the files to which the pattern in `exports` leads, in the package that the build has made.
+ */
+function behindPattern(root: string): readonly string[] {
+  return readdirSync(path.join(root, "tools/pack/dist/dist/entries"), { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".js"))
+    .map((file) => `./${file.replaceAll(path.sep, "/").slice(0, -".js".length)}`);
 }
 
 /**
