@@ -2,6 +2,11 @@
  * What a feature of the node consists of. It brings its routes, its ballot actions and its check of
  * joiners. It hears the host's inputs and the log's events, and may write when its node leads.
  * `node-core.ts` has the list of all features.
+ *
+ * A table lies in the folder of its feature. It goes into `state/tables.ts` only if the log, the
+ * channels or several features read it. A ballot action gets its fields in `api/governance.ts` of
+ * `wire`, and a line in the `actions` of one feature. A feature may import another, but never in a
+ * circle.
  */
 import type { Reader, Store, Transaction } from "@sealane/kv";
 import type { NodeId, WriteSet } from "@sealane/wire";
