@@ -123,7 +123,7 @@ test("restores a service up to a transaction, and says before what is lost", asy
     out: [
       `the service will have everything up to ${committed}`,
       expect.stringMatching(/^lost: \d+ entries of the backup, up to 2\.\d+$/),
-      "lost: everything that was written after the last backup",
+      "lost: anything that was written after the last backup",
       `back again: every user and member that was removed after ${committed}. Remove them once more`,
     ],
   });

@@ -141,7 +141,8 @@ async function appendedValue(
 }
 
 function warnOfRestore({ from, to }: { readonly from: string; readonly to: string }): void {
-  warnOnce(`the ledger was restored, so events from ${from} to ${to} may be missing. "onRestore" shows where`);
+  const how = 'To learn where in the list, give "events" the option "onRestore"';
+  warnOnce(`the ledger was restored, so events from ${from} to ${to} may be missing. ${how}`);
 }
 
 /** For `catch`. The node only says that it does not know the path. */

@@ -60,6 +60,7 @@ export class Backups {
   #stuck: { readonly seqno: number; readonly sinceMs: number } | undefined;
   /** Undefined if `Checkpoints` keeps the log. Otherwise, what the log looked like last. */
   #logLook: string | undefined;
+  #isNewLedger = false;
 
   /** @throws {TypeError} */
   constructor(home: Home, place: string | FileStore, timeoutMs: number, keepsLog: boolean) {
@@ -86,6 +87,7 @@ export class Backups {
       const why = `${this.#folder} has no ledger, and only the backup can show that it never had one`;
       throw new FolderError("backup-failed", `${what}. ${why}`, { cause });
     });
+    this.#isNewLedger = !hasLedger;
     if (found === undefined || found === "fits") return;
     const command = `sealane restore ${quoted(this.#where)} --key ${NODE_FILES.recoveryKey} --data-dir ${quoted(this.#folder)}`;
     const [folder, backup] = [this.#folder, `the backup in ${this.#where}`];
@@ -101,8 +103,9 @@ export class Backups {
           `To keep the folder, give ${option} a new place. To continue from the backup, move the folder away and`,
       );
     throw refuse(
-      `${backup} has another history than ${folder}, and each has entries that the other lacks. Another ledger has used the place, ` +
-        `such as a restored copy of this one. To keep the writes of this folder, give ${option} a new place. To lose them, move the folder away and`,
+      `${backup} has another history than ${folder}, and each has entries that the other lacks. Either that folder was made while ` +
+        "the backup's disk was not mounted, or another ledger has used the place, such as a restored copy of this one. " +
+        `To keep the writes of this folder, give ${option} a new place. To lose them, move the folder away and`,
     );
   }
 
@@ -111,7 +114,9 @@ export class Backups {
     const advice = await ensureRecoveryFile(this.#folder).catch(
       (cause: unknown) => `the recovery file of ${this.#folder} cannot be made: ${errorMessage(cause)}`,
     );
-    if (advice !== undefined) this.#home.warn(advice);
+    // A disk that is not mounted looks like an empty backup, and only the owner can tell.
+    const isNew = `${this.#folder} is a new ledger, because ${this.#where} has no backup. If you have expected an earlier ledger, end the program and mount that disk. If not, remember that `;
+    if (advice !== undefined) this.#home.warn((this.#isNewLedger ? isNew : "") + advice);
     const place = this.#where.includes("://") ? this.#where : resolve(this.#where);
     // Without the note, the command that serves the folder asks for the place.
     await noteSettings(this.#folder, "backup", { place }).catch(() => {});

@@ -35,6 +35,20 @@ async function unreliable(path) {
   return { state, store: { ...store, ...Object.fromEntries(guarded) } };
 }
 
+test("says that a ledger is new, because an unmounted backup looks empty, and `create: false` refuses", async () => {
+  const { folder, at, heard, write } = await backedUp();
+  expect(heard).toEqual([expect.stringContaining(`${folder} is a new ledger`)]);
+  await write(at("older"), {});
+  await write(at("older"), { backup: at("its-backup") });
+  expect(heard[1]).toMatch(/^only .* opens the backups/);
+  await expect(open(at("lost"), { backup: at("unmounted"), create: false })).rejects.toMatchObject({
+    code: "no-ledger",
+  });
+  await expect(open(at("lost"), { backup: at("backup"), create: false })).rejects.toMatchObject({
+    code: "backup-ahead",
+  });
+});
+
 test("says once which file to keep, and no file of the backup has a key", async () => {
   const { folder, heard, write, backup } = await backedUp();
   const path = join(folder, "recovery-key.pem");

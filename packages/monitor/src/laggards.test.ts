@@ -34,3 +34,10 @@ test("believes a primary that knows who is late, whatever the number of entries"
     "lacks 40 entries, and falls behind by 3 a",
   );
 });
+
+test("names no distance for a silent node that lacks nothing", () => {
+  const state = stateOf(6_000);
+  const look = (behind) => new Laggards(1).look(state, standingOf(state), new Map([[B, behind]]))[0].message;
+  expect(look(0)).not.toContain("lacks");
+  expect(look(3)).toContain("It lacks at least 3 entries.");
+});

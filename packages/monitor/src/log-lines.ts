@@ -173,7 +173,7 @@ export function diskLine(dataDir: string, freeBytes: number, neededBytes: number
   return { level: "warn", message, fields };
 }
 
-const MAKE_ROOM = "Make the disk larger, or run: sealane ledger archive DATA_DIR TARGET";
+const MAKE_ROOM = "Free some space, make the disk larger, or run: sealane ledger archive DATA_DIR TARGET";
 
 function roomLine({ state, freeBytes, lacksDescriptors }: Extract<NodeEvent, { type: "disk" }>): LogLine {
   const fields = { event: "room", state, freeBytes };

@@ -244,7 +244,7 @@ function lines(
       : [
           `missing: the entries 1 to ${startsAt - 1}. Their values stay, but have no history and no proofs without --archive`,
         ]),
-    "lost: everything that was written after the last backup",
+    "lost: anything that was written after the last backup",
     ...(isFolder
       ? []
       : [`back again: every user and member that was removed after ${formatTxId(last)}. Remove them once more`]),

@@ -18,6 +18,7 @@ test("the first lines say whether the service can commit, and which node is miss
     "service:     no quorum: 1 of 2 nodes connected. Writes need 2",
     `missing:     ${B} at h:1, silent for 12 s`,
   ]);
+  expect(statusLines({ ...state, disk: "full" }, network, undefined)[1]).toMatch(/^disk: +full/);
   expect(lines.at(-1)).toBe(`  ${B}  NOT CONNECTED for 12 s, 1 sent, 1 received`);
   const upgrade = { nodes: [], next: null, application: { current: "cents", failure: "no" } };
   const alone = { ...state, role: "primary", primary: A, nodes: [nodes[0]] };

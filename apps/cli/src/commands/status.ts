@@ -155,6 +155,7 @@ export function statusLines(
     });
   const rows: Row[] = [
     ["service", reason],
+    ["disk", DISK_TEXTS[node.disk ?? "ok"]],
     ...missing.map((node) => ["missing", missingText(node)] satisfies [string, string]),
     ...lateTexts(lateness).map((text) => ["lagging", text] satisfies [string, string]),
     ...stuckNodes(lateness).map((id) => rowOf("stuck", id, network)),
@@ -173,7 +174,6 @@ export function statusLines(
     ["snapshot", snapshotText(node.snapshots)],
     ["history", pastText(past)],
     ...holdingRows("repair", lastRepairText),
-    ["disk", DISK_TEXTS[node.disk ?? "ok"]],
     ["formats", formatsText(upgrade)],
     ["migrations", migrationsText(upgrade)],
     ["members", `${network.members.length}`],
@@ -239,8 +239,8 @@ function nameOf(id: string, { nodes }: NetworkState): string {
 
 const DISK_TEXTS = {
   ok: undefined,
-  low: "nearly full: the node takes no writes from clients",
-  full: "full: the node stores nothing until there is room",
+  low: "nearly full: this node takes no writes from clients",
+  full: "full: this node stores nothing until there is room",
 } as const;
 
 /** Which formats the service uses, and what it waits for before it uses newer ones. */

@@ -125,6 +125,7 @@ async function adviceForOldKey(file: EvidenceFile): Promise<string> {
   if (file.kind === "witness-proof") return ". If the service had another key then, give the certificate of that time";
   const anchor = await anchoredPart(file.content()).then(anchorOf, () => undefined);
   if (anchor === undefined && file.kind !== "receipt") return "";
-  const ofRestore = "A restore gives a ledger a new certificate, so add those of other times with more --service-cert";
+  const ofRestore =
+    "A restore gives a ledger a new certificate, so add those of other times with more --service-cert. A restored folder has them all in certificates.pem";
   return `. ${ofRestore}. If members have changed the key of a service, ${howToConfirm(anchor?.rootTxId)}`;
 }

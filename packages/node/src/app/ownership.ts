@@ -95,7 +95,7 @@ export function recordApp(tx: Transaction, claim: AppClaim): void {
 /** @param subject - What belongs to `owner`, such as "The ledger". */
 export function otherAppText(subject: string, owner: Owner, name: string): string {
   const whose = owner === null ? "an application of its own" : `the application "${safeText(owner)}"`;
-  const give = "Give that one with --app (in a program: app).";
+  const give = "Give that one with --app (in a program or a settings file: app).";
   if (name === LOG_APP) return `${subject} belongs to ${whose}, so ${LOG_APP} cannot serve it. ${give}`;
   if (name === DEFAULT_APP) {
     const named = `To let everybody in, ask for the default one: --app ${DEFAULT_APP} (in a program: app: recordsApp).`;

@@ -68,7 +68,7 @@ export function withStatus(error: RequestError, status: number, headers?: Header
 /** RFC 9110 §15.5.6: this refusal lists the methods that the path has. */
 export function methodNotAllowed(method: string, methods: readonly string[]): HttpError {
   const allow = methods.flatMap((each) => (each === "GET" ? [each, "HEAD"] : each)).join(", ");
-  const error = new RequestError("method-not-allowed", `This path does not support ${method}. Use ${allow}.`);
+  const error = new RequestError("method-not-allowed", `This path does not support ${method}, but only ${allow}.`);
   return withStatus(error, error.status, { allow });
 }
 

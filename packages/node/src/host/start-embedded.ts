@@ -174,7 +174,7 @@ async function heldIn(dataDir: DataDir, isRestore: boolean): Promise<HeldNode | 
     // A restore may continue an earlier one. It refuses every entry here that its backup lacks.
     if (held.type === "keyless") return undefined;
     if (held.type === "node" && held.file.recovering) return held;
-    throw notEmbedded(`The folder ${dataDir.path} already holds a ledger. Choose another folder.`);
+    throw notEmbedded(`The folder ${dataDir.path} already holds a ledger. Move it away, or choose another folder.`);
   }
   if (held.type === "keyless") throw keylessError(dataDir, held.name);
   if (held.type === "attested" || held.file.retired || held.hasOtherKey) throw hasPeers(dataDir);

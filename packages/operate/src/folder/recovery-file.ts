@@ -40,7 +40,7 @@ export async function ensureRecoveryFile(folder: string): Promise<string | undef
   if ((await readNote<{ isMade: boolean }>(notePath(folder, TOLD)))?.isMade === isMade) return undefined;
   await writeNote(notePath(folder, TOLD), { isMade });
   return isMade
-    ? `only ${path} opens the backups of this ledger. Copy that file to a safe place now, away from the ledger and its backup`
+    ? `only ${path} opens the backups of this ledger. Copy that file to a safe place now, away from the ledger and its backup. Never copy it over the file of another ledger`
     : `only your copy of ${NODE_FILES.memberEncryptionKey} opens the backups of ${folder}, or your copy of ${NODE_FILES.recoveryKey}. With both keys member0.* in that folder, it makes one recovery file`;
 }
 

@@ -35,7 +35,10 @@ export async function openLedgerFiles(given: string): Promise<LedgerFiles> {
   const directories = { ledger, snapshots };
   if (backup !== undefined) return { ...backup, directories };
   if (!(await hasChunks(ledger)))
-    throw new OperateError("no-ledger", `"${location}" does not hold a ledger: it has no file ledger_…`);
+    throw new OperateError(
+      "no-ledger",
+      `"${location}" does not hold a ledger: it has no file ledger_…. Give the very directory of a node, a folder or a backup`,
+    );
   return {
     ledger: basename(resolve(ledger)) === NODE_FILES.ledger ? ledgerWithArchives(ledger) : ledgerDirectory(ledger),
     ...(snapshots && { snapshots: snapshotDirectory(snapshots) }),
