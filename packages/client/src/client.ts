@@ -50,8 +50,7 @@ import type {
   AppendedEvent,
   AppendOptions,
   BatchRecord,
-  Erased,
-  ErasureOptions,
+  Erasing,
   EventsOptions,
   RecordsClient,
 } from "./records-client.js";
@@ -112,7 +111,7 @@ export class ServiceClient implements RecordsClient {
     return this.#append(() => when(this.#calls.textOf(value, "event"), unlessNotice), options, true);
   }
 
-  noteErasure(erased: Erased, options: ErasureOptions = {}): Promise<{ readonly keys: readonly string[] }> {
+  noteErasure(erased: Erasing[0], options: Erasing[1] = {}): Promise<{ readonly keys: readonly string[] }> {
     // A notice counts only for earlier entries, so it shares its own with no event.
     return noteErasure(erased, options, this.nowMs(), (text, own) => this.#append(() => text, own, false));
   }

@@ -11,14 +11,14 @@ import {
 } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
 import { ANY, OF_A_CALL, refuseUnknown, warnOnce } from "./known-options.js";
-import type { AppendOptions, Erased, ErasureOptions } from "./records-client.js";
+import type { AppendOptions, Erasing } from "./records-client.js";
 
 const DIGEST = /^[0-9a-f]{64}$/;
 
 /** It checks all digests before the first notice, and appends one notice at a time. */
 export async function noteErasure(
-  erased: Erased,
-  options: ErasureOptions,
+  erased: Erasing[0],
+  options: Erasing[1],
   nowMs: number,
   append: (text: string, options: AppendOptions) => Promise<{ readonly key: string }>,
 ): Promise<{ readonly keys: readonly string[] }> {
@@ -38,7 +38,7 @@ export function unlessNotice(text: string): string {
   throw malformed("this value has the form of a notice of erasure. Only `noteErasure` appends one");
 }
 
-function erasuresOf(erased: Erased, nowMs: number): Erasure[] {
+function erasuresOf(erased: Erasing[0], nowMs: number): Erasure[] {
   const { digests, before, ...others } = fieldsOf(erased);
   if ((digests === undefined) === (before === undefined) || Object.keys(others).length > 0)
     throw malformed("noteErasure takes either { digests } or { before }, and then its options");

@@ -125,12 +125,18 @@ export interface AppendOptions extends CallOptions {
  * more before that time. A report still shows a row that you keep, as for a legal hold. It hides a
  * row that `digests` has named, even if your database has it again.
  */
-export type Erased =
+type Erased =
   | { readonly digests: readonly string[]; readonly before?: undefined }
   | { readonly before: Date; readonly digests?: undefined };
 
 /** A notice counts only for the log with exactly this `prefix`. */
-export type ErasureOptions = Omit<AppendOptions, "tags" | "id">;
+type ErasureOptions = Omit<AppendOptions, "tags" | "id">;
+
+/**
+ * The arguments of `noteErasure`. Their own types are not exported. TypeScript would otherwise try
+ * to name this file in the declarations of a program that exports the handle of a log.
+ */
+export type Erasing = [erased: Erased, options: ErasureOptions];
 
 /** It has no `as`, which would look like a filter. */
 export interface EventsOptions extends Omit<CallOptions, "as"> {
