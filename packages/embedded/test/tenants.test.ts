@@ -121,3 +121,15 @@ test("an empty prefix stands for all keys, and causes a warning", async () => {
     expect(heard.splice(0)).toEqual([expect.stringContaining(`${name} has got an empty`)]);
   }
 });
+
+test("an auditor who asks only for a period is told to ask for the tenant's prefix too", async () => {
+  const { ledger, leave } = await atStart();
+  await ledger.log("acme").append(1);
+  leave();
+  const from = new Date(START);
+  const check = async (asked) =>
+    verify(await ledger.log("acme").report({ from, to }), { serviceCertificate: ledger.serviceCertificate, asked });
+  const refused = await check({ since: START });
+  expect([refused.result, refused.error.message]).toEqual(["refused", expect.stringContaining("ask for that prefix")]);
+  expect((await check({ since: START, prefix: "acme/" })).result).toBe("proven");
+});

@@ -79,7 +79,9 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
     if (name === reading?.part && wanted !== undefined && typeof wanted !== "number") {
       const difference = keyDifference(reading, wanted);
       if (difference === undefined) continue;
-      throw new ReceiptError("other-question", difference);
+      const isForgotten = name === "prefix" && given.prefix === undefined;
+      const advice = isForgotten ? ". If you mean only that log or those keys, also ask for that prefix" : "";
+      throw new ReceiptError("other-question", difference + advice);
     }
     if (wanted === undefined || (found !== undefined && isSame(wanted, found))) continue;
     if (name === "key" && row !== undefined) throw new ReceiptError("other-question", otherRow(row, wanted));
