@@ -60,11 +60,11 @@ export class Laggards {
       const isDue = !isTold && looks + 1 >= this.#looksMin;
       lagging.set(id, { looks: looks + 1, isTold: isTold || isDue });
       if (!isDue) continue;
-      const lacks = behind > 0 ? ` It ${lagText({ id, entries: behind, gainPerSecond: 0 }, true)}.` : "";
+      const distance = behind > 0 ? ` It ${lagText({ id, entries: behind, gainPerSecond: 0 }, true)}.` : "";
       const message =
         silent === undefined
           ? `${where} answers, but ${lag === undefined ? `lacks ${behind} entries` : lagText(lag)}. Look at its disk, its processor and its network.`
-          : `The primary hears nothing from ${missingText(silent)}.${lacks} Start it again, or look at its log and its network.`;
+          : `The primary hears nothing from ${missingText(silent)}.${distance} Start it again, or look at its log and its network.`;
       lines.push({ level: "warn", message, fields: { event: "lags", node: id, behind, silent: silent !== undefined } });
     }
     this.#nodes = lagging;
