@@ -21,11 +21,11 @@ export function testEntryPaths(installed: () => Shell): void {
       import { createRequire } from "node:module";
       const require = createRequire(import.meta.url);
       for (const name of ${NAMES}) require.resolve(name);
-      const namesOf = (module) => Object.keys(module).filter((key) => key !== "__esModule").sort();
       for (const { name, file } of ${JSON.stringify(LOADABLE)}) {
-        const expected = namesOf(await import("../node_modules/sealane/" + file));
-        assert.deepEqual(namesOf(await import(name)), expected, name);
-        assert.deepEqual(namesOf(require(name)), expected, name);
+        const expected = Object.keys(await import("../node_modules/sealane/" + file));
+        // A bundle may export more, which its other files need.
+        for (const got of [await import(name), require(name)])
+          assert.deepEqual(expected.filter((key) => !(key in got)), [], name);
       }`;
     await sh(`node ${flag} all.mjs`, await folderIn(installed(), "paths-node", { "all.mjs": program }));
   });
@@ -44,7 +44,8 @@ export function testEntryPaths(installed: () => Shell): void {
         });
         await build({ stdin: { contents: "" }, write: false, platform, plugins: [{ name: "paths", setup }] });
       }
-      const vite = await createServer({ server: { middlewareMode: true, ws: false }, ssr: { noExternal: true } });
+      const server = { middlewareMode: true, ws: false };
+      const vite = await createServer({ server, ssr: { noExternal: true }, optimizeDeps: { noDiscovery: true } });
       for (const { pluginContainer } of Object.values(vite.environments)) for (const name of ${NAMES}) {
         if (!existsSync((await pluginContainer.resolveId(name))?.id.split("?")[0] ?? "")) missing.push(name);
       }
