@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
+import { writeEntries } from "./entries.js";
 import { COMMONJS, commonPlaceOf, readParts, withRelativeImports } from "./layout.js";
 
 const STEP_MS_MAX = 30 * 60_000;
@@ -15,6 +16,7 @@ export function assemble(workspace, root) {
   fs.rmSync(join(root, "dist"), { recursive: true, force: true });
   for (const part of parts) addPart(part, parts, workspace, root);
   fs.writeFileSync(join(root, COMMONJS, "package.json"), '{ "type": "commonjs" }\n');
+  writeEntries(root, parts);
   const bundling = spawnSync(process.execPath, [join(workspace, "tools/pack/src/bundle.js"), root], {
     stdio: ["ignore", process.stderr, process.stderr],
     timeout: STEP_MS_MAX,

@@ -11,7 +11,6 @@ import { isBuiltin } from "node:module";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
-import { writeEntries } from "./entries.js";
 import { BUNDLE, bundledEntries, COMMONJS, readManifest, readParts } from "./layout.js";
 
 const WORKSPACE = fileURLToPath(new URL("../../..", import.meta.url));
@@ -58,14 +57,9 @@ const minify = {
   mangle: { toplevel: false, keepNames: true },
   codegen: { removeWhitespace: false, asciiOnly: true },
 };
-const { output } = await modules.write({
-  ...common,
-  dir: join(root, BUNDLE),
-  codeSplitting,
-  minify,
-  polyfillRequire: false,
-});
-refuseCycles(output);
+refuseCycles(
+  (await modules.write({ ...common, dir: join(root, BUNDLE), codeSplitting, minify, polyfillRequire: false })).output,
+);
 
 const commonjs = await bundleOf(
   entries.filter(({ program }) => program === undefined),
@@ -75,8 +69,6 @@ const commonjs = await bundleOf(
 const options = { ...common, dir: join(root, COMMONJS), codeSplitting, dynamicImportInCjs: false };
 refuseCycles((await commonjs.write({ ...options, format: "cjs", exports: "named" })).output);
 
-const withDefault = output.filter((file) => file.type === "chunk" && file.isEntry && file.exports.includes("default"));
-writeEntries(root, parts, new Set(withDefault.map(({ name }) => name)));
 for (const { name, program } of entries) {
   if (program === undefined) continue;
   const path = posix.relative(posix.dirname(program), `${BUNDLE}/${name}.js`);

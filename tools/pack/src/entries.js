@@ -1,20 +1,16 @@
 /** Writes the small files to which the pattern in the package.json of `sealane` leads. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { BUNDLE, COMMONJS, commonPlaceOf, entryPoints, formsOf, importPath, typesOf } from "./layout.js";
+import { BUNDLE, COMMONJS, commonPlaceOf, entryPoints, fitsPattern, formsOf, importPath, typesOf } from "./layout.js";
 
 /**
  * @param {string} root - The root of the package.
  * @param {readonly import("./layout.js").Part[]} parts
- * @param {ReadonlySet<string | undefined>} withDefault - The bundles that have a default export.
  */
-export function writeEntries(root, parts, withDefault) {
-  for (const { path, file, bundled: name } of entryPoints(parts)) {
-    if (name === undefined || path === ".") continue;
+export function writeEntries(root, parts) {
+  for (const { path, file, bundled: name } of entryPoints(parts).filter(fitsPattern)) {
     const [module, bundled, commonjs] = formsOf(path);
-    // `export *` leaves out the default export.
-    const names = withDefault.has(name) ? ["*", "{ default }"] : ["*"];
-    const repeat = (/** @type {string} */ from) => names.map((each) => `export ${each} from ${from};\n`).join("");
+    const repeat = (/** @type {string} */ from) => `export * from ${from};\n`;
     const texts = {
       [module]: repeat(importPath(module, file)),
       [typesOf(module)]: repeat(importPath(module, file)),

@@ -4,7 +4,7 @@
  * `@sealane/node/testing`. A path that ends in `/internal` is only for sibling packages. Its modules
  * are in the package, and no entry point leads to them.
  *
- * Each entry point has a small file at its own path in three folders named `entries`. That file
+ * Most entry points have a small file at their own path in three folders named `entries`. That file
  * repeats the exports of the real one, so one pattern in package.json finds them all.
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -44,6 +44,11 @@ export const BUNDLE = "dist/bundle";
 export const COMMONJS = "dist/commonjs";
 /** Their entry points need no second name: `sealane` is `@sealane/embedded`. */
 const AT_THE_TOP = ["@sealane/cli", "@sealane/embedded"];
+/**
+ * These lead straight to their files. Most programs import only the first. The second has a default
+ * export, which `export *` would leave out.
+ */
+const DIRECT = [".", "./audit/app"];
 
 /** @param {string} folder @returns {Manifest} */
 export function readManifest(folder) {
@@ -84,20 +89,29 @@ export function entryPoints(parts) {
 }
 
 /**
- * Returns the fields of the package.json of `sealane` that lead to its files. One pattern serves
- * all modules. Only the main one, one with a variant for browsers, and plain files have own lines.
+ * Whether the pattern in package.json serves an entry point. The others have lines of their own.
+ * @param {EntryPoint} entry
+ */
+export function fitsPattern({ path, bundled, browser }) {
+  return bundled !== undefined && browser === undefined && !DIRECT.includes(path);
+}
+
+/**
+ * Returns the fields of the package.json of `sealane` that lead to its files.
  * @param {readonly Part[]} parts
  */
 export function manifestFields(parts) {
-  const all = entryPoints(parts);
-  const { file = "", bundled } = all.find(({ path }) => path === ".") ?? {};
-  // Most programs import only this one, so it leads straight to its files.
-  const main = conditions(file, `${BUNDLE}/${bundled}.js`, `${COMMONJS}/${bundled}.js`);
-  const others = conditions(...formsOf("./*"));
-  const own = all.flatMap(({ path, file, bundled, browser }) => {
-    if (bundled === undefined) return [[path, `./${file}`]];
-    return browser === undefined ? [] : [[path, { browser: `./${browser}`, ...conditions(...formsOf(path)) }]];
-  });
+  const pattern = conditions(...formsOf("./*"));
+  /** @type {Record<string, string | object>} */
+  const exports = { ".": {}, "./*": pattern };
+  /** @type {Record<string, string[]>} */
+  const types = {};
+  for (const { path, file, bundled, browser } of entryPoints(parts).filter((entry) => !fitsPattern(entry))) {
+    const own = conditions(file, `${BUNDLE}/${bundled}.js`, `${COMMONJS}/${bundled}.js`);
+    exports[path] = bundled === undefined ? `./${file}` : { ...(browser && { browser: `./${browser}` }), ...own };
+    if (bundled !== undefined) types[path.slice(2)] = [own.require.types];
+  }
+  const { "": [mainTypes] = [], ...otherTypes } = types;
   const programs = parts.flatMap(({ target, manifest }) =>
     Object.entries(manifest.name.startsWith("@sealane/") ? (manifest.bin ?? {}) : {}).map(([name, file]) => [
       name,
@@ -107,10 +121,10 @@ export function manifestFields(parts) {
   return {
     // TypeScript ignores `exports` with `"moduleResolution": "node"`, the default for CommonJS up to
     // 5.9. It applies this pattern to the path in `types` too, so that path must match as it is.
-    main: main.require.default,
-    types: main.require.types,
-    typesVersions: { "*": { "*": [others.require.types, "./*"] } },
-    exports: { ".": main, "./*": others, ...Object.fromEntries(own), "./package.json": "./package.json" },
+    main: `./${COMMONJS}/embedded-index.js`,
+    types: mainTypes,
+    typesVersions: { "*": { ...otherTypes, "*": [pattern.require.types, "./*"] } },
+    exports: { ...exports, "./package.json": "./package.json" },
     bin: Object.fromEntries(programs),
   };
 }
@@ -219,7 +233,7 @@ export function withRelativeImports(code, file, parts) {
     // To write a user's declarations, TypeScript must name our types through a file that it has
     // loaded and that `exports` leads to. So our declarations import each other through those files.
     const offered = file.endsWith(".d.ts") ? entryPoints([part]).find((each) => each.file === to) : undefined;
-    return importPath(file, offered === undefined || offered.path === "." ? to : formsOf(offered.path)[0]);
+    return importPath(file, offered !== undefined && fitsPattern(offered) ? formsOf(offered.path)[0] : to);
   };
   return code
     .split("\n")

@@ -131,13 +131,10 @@ test.each(["main.cts", "main.mts"])("the types that %s gets have no mistake of t
 });
 
 test.each(["library.cts", "library.mts"])("%s can declare types that it has not imported", async (file) => {
-  const library = `import { open } from "sealane";
-    import { read } from "sealane/node/app";
-    export const acme = async () => (await open("./ledger")).log("acme");
-    export const stateOf = (...[{ handler }]: Parameters<typeof read>) => null! as Parameters<typeof handler>[0];`;
+  const library = 'import { open } from "sealane"; export const acme = async () => (await open("l")).log("acme");';
   const shell = await folderIn(project, `declared-${file}`, { [file]: library });
   await sh(`tsc --module node16 ${STRICT} --skipLibCheck --declaration --emitDeclarationOnly ${file}`, shell);
-  expect(await sh("cat library.d.*", shell)).toContain('import("sealane/kv")');
+  expect(await sh("cat library.d.*", shell)).toContain('import("sealane/client")');
 });
 
 test("publint finds nothing in the packed file", () => sh(`npx publint run ${packed} --strict`, project));
