@@ -4,7 +4,7 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { checkDeadSources, checkImportTable, checkIndexes } from "../src/checks/check-imports.js";
-import { checkDependencies, checkReadmes, checkVersions } from "../src/checks/check-packages.js";
+import { checkBuilds, checkDependencies, checkReadmes, checkVersions } from "../src/checks/check-packages.js";
 import { checkPurity, checkReminders } from "../src/checks/check-sources.js";
 import { checkFeatures, checkStacks } from "../src/checks/check-stacks.js";
 import { isSource, readRepository } from "../src/checks/repository.js";
@@ -25,6 +25,7 @@ test.each([
   ["reminders have an issue number", checkReminders],
   ["versions come from the catalog, and peer dependencies are ranges", checkVersions],
   ["package.json names all imported packages, and the table allows them", checkDependencies],
+  ["a package's build writes only that package", checkBuilds],
   ["every package has a README, and tests run its examples", checkReadmes],
 ])("%s", (_, check) => {
   expect(check(repository)).toEqual([]);

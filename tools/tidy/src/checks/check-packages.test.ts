@@ -1,6 +1,6 @@
 import { tsBlocks } from "@sealane/test-support/ts-blocks";
 import { expect, test } from "vitest";
-import { checkDependencies, checkReadmes, checkVersions } from "./check-packages.js";
+import { checkBuilds, checkDependencies, checkReadmes, checkVersions } from "./check-packages.js";
 
 test.each(["1.2.3", "^1.2.3", "*", "workspace:*"])("finds version %s of an npm package", (version) => {
   const manifest = JSON.stringify({ dependencies: { zod: version } });
@@ -61,4 +61,11 @@ test("the examples of a README are its ts blocks", () => {
   const markdown = "a\n```ts\none();\n\n  two();\n```\n```sh\nls\n```\n```ts\nthree();\n```\n```tsx\nno\n```\n";
   expect(tsBlocks(markdown)).toEqual(["one();\n\n  two();\n", "three();\n"]);
   expect(tsBlocks("# nothing\n")).toEqual([]);
+});
+
+test("a build that also writes the packages below it is found", () => {
+  const scripts = { build: "tsc -b && vite build", check: "tsc", start: "tsc -b" };
+  expect(checkBuilds(new Map([["apps/demo/package.json", JSON.stringify({ scripts })]]))).toEqual([
+    'apps/demo/package.json: "build" must run tsc without -b',
+  ]);
 });

@@ -5,6 +5,7 @@ import { IMPORT_TABLE, type Part } from "./table.js";
 
 interface Manifest {
   readonly name?: string;
+  readonly scripts?: Readonly<Record<string, string>>;
   readonly private?: boolean;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
@@ -77,6 +78,18 @@ function packageName(specifier: string): string {
     .split("/")
     .slice(0, specifier.startsWith("@") ? 2 : 1)
     .join("/");
+}
+
+/**
+ * Finds tasks of Turbo that build other packages too. After Turbo has restored a package from its
+ * cache, `tsc -b` writes that package again, while other tasks may be reading it.
+ */
+export function checkBuilds(repository: Repository): readonly Violation[] {
+  return packageFolders(repository).flatMap((folder) =>
+    ["build", "check"]
+      .filter((task) => manifestOf(repository, folder).scripts?.[task]?.includes("tsc -b"))
+      .map((task) => `${folder}/package.json: "${task}" must run tsc without -b`),
+  );
 }
 
 /** Finds packages without a README, or without a test that runs its examples. */
