@@ -101,9 +101,10 @@ export async function runNode(
     }).catch(stopMonitor);
     running = node;
     keeper = plan && new (await import("@sealane/embedded/internal")).Keeper(plan, node);
+    // This makes the recovery file of a log, which a script may copy as soon as the node is ready.
+    await warnOfNode(logger, flags, node, { beginning, resumed });
     monitor.watch(node);
     const settings = await keeper?.settings();
-    await warnOfNode(logger, flags, node, { beginning, resumed });
     const isRecovery = beginning.type === "recover" || beginning.type === "restore";
     if (flags.json === true && waitsForMembers(node)) {
       const message = isRecovery
