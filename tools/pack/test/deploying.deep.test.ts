@@ -109,7 +109,7 @@ test.runIf(process.platform === "linux")(
     for (const { told } of joiners) await told(/takes part/);
     await expect.poll(setting, PATIENTLY).toMatch(/,.*,/);
     const AUDIT_LOG = await setting();
-    await sh(filled(commandsOf("More keys")[0]), project);
+    await sh(filled(commandsOf("More API keys")[0]), project);
 
     // This server has only the first address. Its users keep working through the failover.
     let isBusy = true;
