@@ -41,7 +41,7 @@ test("all links lead somewhere, and no page needs another server", () => {
 });
 
 test("the reference has no deprecated names, and has moved ones in their current place", () => {
-  // The notes on releases are written by hand, and list the deprecated names.
+  // The notes on releases are not generated, and list the deprecated names on purpose.
   const reference = [...text].filter(([page]) => page.startsWith("/reference/") && page !== "/reference/releases.html");
   expect(
     reference.filter(([, html]) => /id="deprecated|createClient|KitOptions/.test(html)).map(([page]) => page),

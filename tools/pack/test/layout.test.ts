@@ -102,6 +102,13 @@ test("imports of other packages become relative, and other mentions do not", () 
   );
 });
 
+test("declarations import each other through the files that `exports` leads to", () => {
+  const imported = (name: string) => withRelativeImports(`import "${name}";`, "dist/node/dist/a.d.ts", parts);
+  expect(imported("@sealane/kv")).toBe('import "../../entries/kv.js";');
+  expect(imported("@sealane/client")).toBe('import "../../client/dist/index.js";');
+  expect(imported("@sealane/wire/internal")).toBe('import "../../wire/dist/internal.js";');
+});
+
 test("the README's two commands and the installation from git use no syntax that cmd lacks", () => {
   const [, block] = /```sh\n(npx -y pnpm@12 dev.*?)\n```/s.exec(read("README.md"));
   const workspace = ["apps/demo", "tools/pack", ...parts.map(({ source }) => source)];
