@@ -59,7 +59,7 @@ export const CLIENT_FAULTS: readonly Fault[] = [
   fault("call without id", "call sends only an idempotency key", [
     WRITE_IDS,
     "  nextHeaders(): Headers {\n",
-    '  nextHeaders(): Headers {\n    if (this.#needsAnswer) return { "idempotency-key": this.#id };\n',
+    '  nextHeaders(): Headers {\n    if (this.#needsAnswer) return { "idempotency-key": this.text };\n',
   ]),
   fault("call after large answers", "a call runs again when other answers have pushed out its own", [
     WRITES,

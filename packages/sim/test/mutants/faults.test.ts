@@ -22,6 +22,6 @@ test.each([
   ...LIFE_FAULTS,
   ...OVERLOAD_FAULTS,
   ...HOST_FAULTS,
-])("the quotes of $name match the sources", (fault) => {
+])("the fault $name fits the sources", (fault) => {
   expect(() => plant(fault)).not.toThrow();
 });
