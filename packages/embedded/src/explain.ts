@@ -19,6 +19,7 @@ const IN_A_FOLDER: readonly (readonly [RegExp, string])[] = [
   [/, or (let a new node join in its place|start a new node|replace this node)/, ""],
   [/If (it was the last node|the service has no other nodes),/, "Otherwise"],
   [/, so the node does not know for whom it has voted/, ""],
+  [/from another service/, "from another folder"],
   [/with a new --data-dir/, "with --embedded and a new --data-dir"],
   [/\b(of|fit) this node/g, "$1 this folder"],
   [/\b(keys of a|no|different) node(?=s?[ ,]|s\.)/g, "$1 ledger"],

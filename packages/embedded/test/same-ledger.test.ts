@@ -14,7 +14,7 @@ import { join } from "node:path";
 import { defineApp, everyone, read } from "@sealane/node/app";
 import { parseTxId } from "@sealane/wire";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { removeWithCopy, withCopy } from "../../node/test/kept-files.js";
+import { changeFields, removeWithCopy, withCopy } from "../../node/test/kept-files.js";
 import { open } from "../src/index.js";
 import { newFolder, opened } from "./support.js";
 
@@ -137,6 +137,14 @@ test("`open` names a damaged file in the words of a folder", async () => {
       expect(message.replaceAll(folder, "")).not.toMatch(/\b(nodes?|service)\b(?!\.\w)/);
     }
   }
+});
+
+test("`open` names the secrets of another ledger in the words of a folder", async () => {
+  const [folder, other] = [await newFolder(), await newFolder()];
+  for (const each of [folder, other]) await (await open(each)).close();
+  const { ledgerSecrets } = JSON.parse(readFileSync(join(other, "node.private.json"), "utf8"));
+  changeFields(join(folder, "node.private.json"), { ledgerSecrets });
+  await expect(open(folder)).rejects.toThrow(/or from another folder\. Put the right files back\.$/);
 });
 
 test.skipIf(process.platform === "win32").each([
