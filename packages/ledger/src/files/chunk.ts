@@ -5,8 +5,9 @@
 
 import { tableOffsetOf } from "../chunks/chunk-cursor.js";
 import { encodeHeader, Positions } from "../chunks/positions.js";
+import { parseEntryHeader } from "../entry/entry-header.js";
 import { assert, LedgerError } from "../errors.js";
-import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, POSITION_BYTES } from "../limits.js";
+import { CHUNK_BYTES_MAX, CHUNK_HEADER_BYTES, IV_OFFSET, POSITION_BYTES } from "../limits.js";
 import { type ChunkName, committedChunkName, openChunkName } from "../names.js";
 import { type Disk, type DiskFile, withFile } from "./disk.js";
 
@@ -172,19 +173,26 @@ export class Chunk {
     this.#committed = true;
   }
 
-  /** Removes the entries after `seqno`. The chunk is open afterwards. */
+  /**
+   * Removes the entries after `seqno`. The chunk is open afterwards.
+   * @throws {LedgerError} `corrupt` if the file does not show where to cut. Then nothing is changed.
+   */
   async truncate(seqno: number): Promise<void> {
     assert(
       !this.#committed && seqno >= this.first && seqno < this.#last,
       "only an uncommitted chunk can be cut, and it keeps at least one entry",
     );
     await this.write();
+    const kept = seqno - this.first + 1;
     if (this.#positions === undefined) {
-      const table = await this.positions(this.first, this.#last);
-      this.#positions = Positions.decode(table);
+      const table = Positions.decode(await this.positions(this.first, this.#last));
+      // No checksum covers the table, and a wrong offset would cut off committed entries.
+      const [start, stop] = [table.at(kept - 1), table.at(kept)];
+      const isInside = start < stop && stop < this.#end;
+      checkEntry(isInside ? await this.#read(start, stop - start) : new Uint8Array(), seqno, this.#name);
+      this.#positions = table;
       await this.markOpen();
     }
-    const kept = seqno - this.first + 1;
     const end = this.#positions.at(kept);
     this.#positions.truncate(kept);
     this.#end = end;
@@ -318,6 +326,17 @@ export function lastInFinished(name: Omit<ChunkName, "committed">, tableOffset: 
   const fits = tableOffset > CHUNK_HEADER_BYTES && tableOffset < size && Number.isSafeInteger(count);
   if (fits && (name.last ?? last) === last) return last;
   throw new LedgerError("corrupt", `the positions table of ${name.name} does not match the size or name of the file`);
+}
+
+/** Checks that the bytes have the header and seqno of the requested entry. */
+export function checkEntry(entry: Uint8Array, seqno: number, file: string): void {
+  try {
+    const data = new DataView(entry.buffer, entry.byteOffset, entry.byteLength);
+    if (parseEntryHeader(entry).bytes === entry.length && data.getBigUint64(IV_OFFSET, true) === BigInt(seqno)) return;
+  } catch (cause) {
+    if (!(cause instanceof LedgerError)) throw cause;
+  }
+  throw new LedgerError("corrupt", `${file} does not have entry ${seqno} where its positions table says`);
 }
 
 /** How many bytes `renew` holds in memory. */

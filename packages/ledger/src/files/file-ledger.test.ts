@@ -187,6 +187,24 @@ describe("truncate", () => {
     expect(await collect(again.entries)).toEqual(entries.map(({ bytes }) => bytes));
   });
 
+  test.each([
+    ["is zeroed", (table) => table.fill(0)],
+    ["has lost its last offsets", (table) => table.fill(0, 12)],
+    ["names an earlier entry", (table) => table.copyWithin(8, 0, 8)],
+    ["has a flipped bit", (table) => table.set([table[12] ^ 1], 12)],
+    ["points beyond the file", (table) => table.fill(255, 12)],
+  ])("cuts nothing if the positions table %s", async (_, harm) => {
+    const { storage, disk } = await open();
+    storage.append(entriesOf(3));
+    await storage.flush();
+    const damaged = disk.contents().get("ledger_1").slice();
+    harm(damaged.subarray(-5 * 4));
+    await (await disk.open("dir/ledger_1", "write")).write([damaged], 0);
+    storage.truncate(seqno(3));
+    expect(await rejection(storage.flush())).toBe("corrupt");
+    expect(disk.contents().get("ledger_1")).toEqual(damaged);
+  });
+
   test("removes files that lose all their entries", async () => {
     const { storage, disk } = await open();
     const entries = entriesOf(7);

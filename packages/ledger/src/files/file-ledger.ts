@@ -13,10 +13,9 @@
 import { errorCode, type Seqno, seqno } from "@sealane/wire";
 import type { FinishedChunk } from "../chunks/finished-chunk.js";
 import type { LedgerStorage, StorageStats, StoredEntry } from "../chunks/ledger-storage.js";
-import { parseEntryHeader } from "../entry/entry-header.js";
 import { LedgerError } from "../errors.js";
-import { FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE, IV_OFFSET, POSITION_BYTES } from "../limits.js";
-import { Chunk, type ChunkContext, READ_ENTRIES_MAX } from "./chunk.js";
+import { FLAG_CHUNK_ENDS_AFTER, FLAG_CHUNK_ENDS_BEFORE, POSITION_BYTES } from "../limits.js";
+import { Chunk, type ChunkContext, checkEntry, READ_ENTRIES_MAX } from "./chunk.js";
 import { storageError, withFile } from "./disk.js";
 import { TailCache } from "./tail-cache.js";
 
@@ -442,15 +441,4 @@ export class FileLedger implements LedgerStorage {
     const chunk = this.#chunks[low];
     return chunk !== undefined && chunk.first <= seqno && seqno <= chunk.last ? chunk : undefined;
   }
-}
-
-/** Checks that the bytes have the header and seqno of the requested entry. */
-function checkEntry(entry: Uint8Array, seqno: number, file: string): void {
-  try {
-    const data = new DataView(entry.buffer, entry.byteOffset, entry.byteLength);
-    if (parseEntryHeader(entry).bytes === entry.length && data.getBigUint64(IV_OFFSET, true) === BigInt(seqno)) return;
-  } catch (cause) {
-    if (!(cause instanceof LedgerError)) throw cause;
-  }
-  throw new LedgerError("corrupt", `${file} does not have entry ${seqno} where its positions table says`);
 }
