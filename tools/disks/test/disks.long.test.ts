@@ -20,3 +20,18 @@ test("a seed decides the whole run", async () => {
   expect(story.length).toBeGreaterThan(30);
   expect(both).toContain(story.join("\n"));
 }, 120_000);
+
+test.each([
+  ["a chunk is removed just before it gets its committed name", 864, "13.620 n0: deleted file"],
+  ["a rollback meets a damaged positions table", 1073, "13.233 n1: zeroed block"],
+  ["a chunk is damaged while its node starts", 1732, "10.790 n4: the write"],
+])(
+  "a node repairs itself if %s",
+  async (_, seed, event) => {
+    const { status, output } = await runSeeds(["--seeds", `${seed}`, "--story"]);
+    // Any change of the disk code can change the course of a seed. Then look for another one.
+    expect(output).toContain(event);
+    expect(status).toBe(0);
+  },
+  120_000,
+);

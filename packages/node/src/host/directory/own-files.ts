@@ -7,14 +7,19 @@
  * both count.
  */
 import { basename, join, relative } from "node:path";
+import { LedgerError } from "@sealane/ledger";
 import { type FileLedger, unlessMissing } from "@sealane/ledger/files";
 import { chunkNamed, isCommittedName, parseSnapshotName } from "@sealane/ledger/names/internal";
+import { errorCode } from "@sealane/wire";
+import { causesOf } from "../../base/errors.js";
 import type { FileStatus } from "../shared/environment.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 import { type KeyFiles, PRIVATE_FILE, PRIVATE_FILES } from "./key-files.js";
 
 type OwnLedger = Pick<FileLedger, "filesAfter" | "firstSeqno" | "forgetArchived">;
+
+const LOSS_CODES = ["ENOENT", "corrupt"];
 
 /** A chunk is lost, but the keys are not. So a start may be able to repair the node. */
 export class LostChunkError extends NodeError {}
@@ -95,6 +100,19 @@ export class OwnFiles {
       const { ino } = this.#require(file, await this.#status(file.path));
       this.#open = file.finished ? undefined : { path: file.path, ino };
     }
+  }
+
+  /**
+   * The ledger itself can be the first to meet a chunk that is gone or damaged.
+   * @returns undefined if it has failed for another reason.
+   */
+  handleFailure(cause: unknown): NodeError | undefined {
+    const isLoss = causesOf(cause).some((each) => LOSS_CODES.includes(errorCode(each) ?? ""));
+    if (!(cause instanceof LedgerError && isLoss)) return undefined;
+    const what = `In ${this.#dataDir.path}, a chunk was removed or damaged while the ledger was open`;
+    const message = `${what} (${cause.message}). Nothing more is written. Put the files back.`;
+    this.#error ??= new LostChunkError("data-dir-damaged", message, { cause });
+    return this.#error;
   }
 
   /** The node itself has written its keys anew. */

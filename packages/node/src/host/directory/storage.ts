@@ -121,7 +121,7 @@ export function storageOf(
       if (hintIsOld()) cancelHint ??= clock.after(COMMIT_HINT_MS, handleHintTimer);
     } catch (cause) {
       hasFailed = true;
-      handlers.onFailed(asStorageError(cause));
+      handlers.onFailed(own.handleFailure(cause) ?? asStorageError(cause));
     } finally {
       working = undefined;
     }

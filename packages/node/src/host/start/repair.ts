@@ -60,6 +60,7 @@ export async function readRepaired<T>(
     nodes: sources,
   });
   let hasLeftCheckpoint = false;
+  let hasReadAgain = false;
 
   /** @returns false if nothing has changed, and the start should continue all the same. */
   async function overcome(lack: Lack): Promise<boolean> {
@@ -90,6 +91,11 @@ export async function readRepaired<T>(
       } else {
         if (needed !== undefined && (await takeSnapshot(needed, through))) return true;
         if (nodes !== undefined && (await dropUnsigned(top, needed))) return true;
+        // Damage may have come after the scan of the ledger's end. Then the next scan finds it.
+        if (nodes !== undefined && needed === undefined && !hasReadAgain) {
+          hasReadAgain = true;
+          return true;
+        }
         if (nodes === undefined || needed === undefined) throw refusalFor(refusal, ranges);
       }
       const what = `it needs ${entriesText(ranges)}, which its disk has lost, and no node that answers has a good copy`;
