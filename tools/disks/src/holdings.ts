@@ -89,20 +89,31 @@ export class Holdings {
   readonly entries = new Set<Entry>();
   /** Those that are not only in a file that was set aside. */
   readonly inLedger = new Set<Entry>();
+  /** The entries of each file that was set aside. */
+  readonly aside = new Map<StoredFile, readonly Entry[]>();
   readonly #known: Entries;
   #snapshotSeqno = 0;
 
   /**
    * @param disks - Their files count together. @param directory - That of a node or of a backup.
+   * @param leftOut - These entries of these files do not count.
    */
-  constructor(known: Entries, disks: readonly ReadonlyMap<string, StoredFile>[], directory: string) {
+  constructor(
+    known: Entries,
+    disks: readonly ReadonlyMap<string, StoredFile>[],
+    directory: string,
+    leftOut?: ReadonlyMap<StoredFile, ReadonlySet<Entry>>,
+  ) {
     this.#known = known;
     for (const [path, file] of disks.flatMap((files) => [...files])) {
       if (!path.startsWith(`${directory}/`)) continue;
       const [snapshot = 0] = SNAPSHOT.exec(path)?.slice(1).map(Number) ?? [];
       if (snapshot > this.#snapshotSeqno && !file.isDamaged) this.#snapshotSeqno = snapshot;
       const [, first, aside] = CHUNK.exec(path) ?? [];
-      for (const entry of first === undefined ? [] : known.inChunk(Number(first), file)) {
+      const found = first === undefined ? [] : known.inChunk(Number(first), file);
+      if (aside !== undefined) this.aside.set(file, found);
+      for (const entry of found) {
+        if (leftOut?.get(file)?.has(entry)) continue;
         this.entries.add(entry);
         if (aside === undefined) this.inLedger.add(entry);
       }

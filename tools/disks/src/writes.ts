@@ -3,9 +3,10 @@
  * has damaged the last intact copy of an entry that its state needs. Every other write must stay.
  */
 import { formatTxId, parseTxId, type TxId } from "@sealane/wire";
-import { Holdings } from "./holdings.js";
+import { type Entry, Holdings } from "./holdings.js";
 import { DATA_DIR, type Machine, type World } from "./machine.js";
 import { ask, txIdIn } from "./service.js";
+import type { StoredFile } from "./stored-file.js";
 import { type Rule, Violation } from "./violation.js";
 
 /** Each write also replaces one of these records, so a stale page gives a wrong answer. */
@@ -28,6 +29,11 @@ export class Writes {
   readonly confirmed: Write[] = [];
   readonly #world: World;
   readonly #machines: readonly Machine[];
+  /**
+   * The entries of files that are aside, if their node has had them in its ledger again. It may
+   * remove such a file before it can know of new damage, so these count as no good copy.
+   */
+  readonly #spare = new Map<StoredFile, ReadonlySet<Entry>>();
   #lastNumber = 0;
   #hasDamage = false;
   #hasLostEntry = false;
@@ -78,9 +84,17 @@ export class Writes {
   /** Every fault that changes stored bytes must happen within this call. */
   damage(harm: () => void): void {
     const before = this.#holdings();
+    for (const machine of this.#machines) {
+      const { aside, inLedger } = this.#holdings([machine]);
+      for (const [file, entries] of aside)
+        this.#spare.set(
+          file,
+          new Set(entries.filter((entry) => inLedger.has(entry) || this.#spare.get(file)?.has(entry))),
+        );
+    }
     harm();
     this.#hasDamage = true;
-    const after = this.#holdings();
+    const after = this.#holdings(this.#machines, this.#spare);
     this.#hasLostEntry ||= [...before.entries].some((entry) => !after.entries.has(entry));
     for (const write of this.kept) write.isExcused = before.reaches(write.signature) && !after.reaches(write.signature);
   }
@@ -121,9 +135,9 @@ export class Writes {
     return own?.status === 200 && shared?.status === 200;
   }
 
-  #holdings(machines = this.#machines): Holdings {
+  #holdings(machines = this.#machines, leftOut?: ReadonlyMap<StoredFile, ReadonlySet<Entry>>): Holdings {
     const disks = machines.map(({ disk }) => disk.durableNames);
-    return new Holdings(this.#world.entries, disks, DATA_DIR);
+    return new Holdings(this.#world.entries, disks, DATA_DIR, leftOut);
   }
 }
 
