@@ -175,7 +175,7 @@ export class Chunk {
 
   /**
    * Removes the entries after `seqno`. The chunk is open afterwards.
-   * @throws {LedgerError} `corrupt` if the file does not show where to cut. Then nothing is changed.
+   * @throws {LedgerError} `corrupt` if the file does not show where to cut. Nothing is cut then.
    */
   async truncate(seqno: number): Promise<void> {
     assert(
