@@ -56,6 +56,13 @@ describe("native key wrapping", () => {
     expect(new Uint8Array(privateDecrypt(options, nativeKeyWrapping.wrap(publicKey, SECRET)))).toEqual(SECRET);
   });
 
+  it("does not open without a leading zero, although the number is the same", () => {
+    let wrapped = nativeKeyWrapping.wrap(publicKey, SECRET);
+    while (wrapped[0] !== 0) wrapped = nativeKeyWrapping.wrap(publicKey, SECRET);
+    expect(nativeKeyWrapping.unwrap(privateKey, wrapped)).toEqual(SECRET);
+    expect(nativeKeyWrapping.unwrap(privateKey, wrapped.subarray(1))).toBeUndefined();
+  });
+
   it("refuses keys of another kind, another length, and files that hold more than a public key", () => {
     const pem = (each: { export(options: { format: "pem"; type: "spki" }): string | Buffer }): string =>
       String(each.export({ format: "pem", type: "spki" }));

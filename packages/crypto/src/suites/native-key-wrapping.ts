@@ -26,6 +26,8 @@ export const nativeKeyWrapping: KeyWrapping = {
     return new Uint8Array(publicEncrypt({ key: importPublic(publicKey), ...OAEP }, secret));
   },
   unwrap: (privateKey, wrapped) => {
+    // OpenSSL also takes a text without its leading zeros, which RFC 8017 §7.1.2 refuses.
+    if (wrapped.length !== MODULUS_BITS / 8) return undefined;
     const { buffer, byteOffset, byteLength } = privateKey;
     const key = createPrivateKey({ key: Buffer.from(buffer, byteOffset, byteLength), format: "der", type: "pkcs8" });
     try {
