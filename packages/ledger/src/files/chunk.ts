@@ -185,12 +185,7 @@ export class Chunk {
     await this.write();
     const kept = seqno - this.first + 1;
     if (this.#positions === undefined) {
-      const table = Positions.decode(await this.positions(this.first, this.#last));
-      // No checksum covers the table, and a wrong offset would cut off committed entries.
-      const [start, stop] = [table.at(kept - 1), table.at(kept)];
-      const isInside = start < stop && stop < this.#end;
-      checkEntry(isInside ? await this.#read(start, stop - start) : new Uint8Array(), seqno, this.#name);
-      this.#positions = table;
+      this.#positions = await this.#checkedPositions(seqno);
       await this.markOpen();
     }
     const end = this.#positions.at(kept);
@@ -200,6 +195,23 @@ export class Chunk {
     // The cut must be durable before new entries are written. Otherwise a crash could mix old and
     // new ones.
     await this.cut();
+  }
+
+  /**
+   * Returns the offsets of the entries up to `last`, and the end of that one. No checksum covers
+   * the table, and a wrong offset would make this cut or a later one remove committed entries.
+   */
+  async #checkedPositions(last: number): Promise<Positions> {
+    const positions = new Positions();
+    positions.push(CHUNK_HEADER_BYTES);
+    for (let next = this.first, end = CHUNK_HEADER_BYTES; next <= last;) {
+      for (const entry of await this.read(next, last, PIECE_BYTES)) {
+        checkEntry(entry, next++, this.#name);
+        end += entry.length;
+        positions.push(end);
+      }
+    }
+    return positions;
   }
 
   /** Call this before a cut. A crash between the two then leaves no header with a wrong table. */
@@ -339,7 +351,7 @@ export function checkEntry(entry: Uint8Array, seqno: number, file: string): void
   throw new LedgerError("corrupt", `${file} does not have entry ${seqno} where its positions table says`);
 }
 
-/** How many bytes `renew` holds in memory. */
+/** How many bytes `renew` and `truncate` hold in memory. */
 const PIECE_BYTES = 1024 * 1024;
 
 /** The most offsets to read at a time. */

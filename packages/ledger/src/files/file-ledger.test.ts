@@ -192,6 +192,7 @@ describe("truncate", () => {
     ["has lost its last offsets", (table) => table.fill(0, 12)],
     ["names an earlier entry", (table) => table.copyWithin(8, 0, 8)],
     ["has a flipped bit", (table) => table.set([table[12] ^ 1], 12)],
+    ["is wrong only before the cut", (table) => table.set([table[4] ^ 1], 4)],
     ["points beyond the file", (table) => table.fill(255, 12)],
   ])("cuts nothing if the positions table %s", async (_, harm) => {
     const { storage, disk } = await open();
