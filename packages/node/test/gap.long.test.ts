@@ -100,20 +100,51 @@ test.each(["a bit in its middle", "no open chunk"])(
   },
 );
 
-test("one of two nodes gets its entries again, although its snapshot is ahead of its ledger", async () => {
+/** Two stopped nodes. The first has kept only its first chunk, and its snapshots. */
+async function pairWithSnapshotAhead() {
   const options = { snapshotEvery: 10 };
   const first = await found(options);
   const second = await joined(first, options);
-  for (const key of KEYS) await put(first, key, textOf(key));
-  await expect.poll(() => readdirSync(join(first.dir, "snapshots")).join()).toContain(".committed");
+  const seqnos = [];
+  for (const key of KEYS) seqnos.push(parseTxId(await put(first, key, textOf(key))).seqno);
+  const snapshots = join(first.dir, "snapshots");
+  const hasTenKeys = (name) => name.endsWith(".committed") && Number(name.split("_")[1]) > seqnos[9];
+  await expect.poll(() => readdirSync(snapshots).some(hasTenKeys)).toBe(true);
   for (const { node } of [first, second]) await node.stop();
   for (const name of readdirSync(join(first.dir, "ledger")).filter((each) => !each.startsWith("ledger_1-")))
     rmSync(join(first.dir, "ledger", name));
-  const { nodes, primary } = await resumeAll([first.dir, second.dir], options);
-  expect(primary.dir).toBe(second.dir);
+  return { options, dirs: [first.dir, second.dir], snapshots };
+}
+
+async function expectWholeLedger({ dirs, options }): Promise<WatchedNode> {
+  const { nodes, primary } = await resumeAll(dirs, options);
+  expect(primary.dir).toBe(dirs[1]);
   await put(primary, "later");
-  expect(nodes[0].events).toContainEqual(expect.objectContaining({ type: "snapshot-skipped" }));
   for (const key of KEYS) expect(await get(nodes[0], key, "?consistency=serializable")).toBe(textOf(key));
+  const committed = (dir) => readdirSync(join(dir, "ledger")).filter((name) => name.includes(".committed"));
+  await expect.poll(() => committed(dirs[0]).join() === committed(dirs[1]).join(), { timeout: 60_000 }).toBe(true);
+  for (const { node } of nodes) await node.stop();
+  expect(await verifyDirectory(dirs[0])).toMatchObject({ ok: true });
+  return nodes[0];
+}
+
+test("a node starts from a snapshot that is ahead of its ledger, and gets all its entries again", async () => {
+  const pair = await pairWithSnapshotAhead();
+  const lonely = await resume(pair.dirs[0], pair.options);
+  expect(lonely.node.state().gap).toBe(true);
+  expect(problemsOf(lonely)).toContain("it starts from snapshot_");
+  expect(await get(lonely, "key-9", "?consistency=serializable")).toBe(textOf("key-9"));
+  await lonely.node.stop();
+  await expectWholeLedger(pair);
+});
+
+test("a node keeps its ledger if the snapshots that are ahead of it are damaged", async () => {
+  const pair = await pairWithSnapshotAhead();
+  for (const path of readdirSync(pair.snapshots).map((name) => join(pair.snapshots, name)))
+    writeFileSync(path, readFileSync(path).fill(0, 2_000, 2_100));
+  const damaged = await expectWholeLedger(pair);
+  expect(damaged.events).toContainEqual(expect.objectContaining({ type: "snapshot-skipped" }));
+  expect(problemsOf(damaged)).not.toContain("it starts from snapshot_");
 });
 
 test("a founder whose ledger shows no other node any more does not lead alone", async () => {

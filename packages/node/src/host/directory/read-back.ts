@@ -5,9 +5,9 @@
 
 import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
-import { type FoundLedger, SnapshotDirectory } from "@sealane/ledger/files";
+import { type FileLedger, type FoundLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { scanLedger } from "@sealane/ledger/files/internal";
-import { isRefusal, mayLackEntries } from "@sealane/ledger/internal";
+import { describeHole, isRefusal, mayLackEntries } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorCode, errorMessage, seqno } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
@@ -18,6 +18,7 @@ import { nextTurn } from "../shared/clock.js";
 import { asNodeError, NodeError } from "../shared/errors.js";
 import type { NodeKeys } from "../shared/keyring.js";
 import { RELEASE } from "../shared/release.js";
+import { setChunksAside } from "./aside-chunks.js";
 import { CheckpointKeeper } from "./checkpoint-keeper.js";
 import type { DataDir } from "./data-dir.js";
 import { type Lack, LackError } from "./lack.js";
@@ -27,7 +28,7 @@ import type { NodePages } from "./page-storage.js";
 import { PieceDigests } from "./piece-digests.js";
 import { progressOf } from "./progress.js";
 import { diskWith } from "./room.js";
-import type { KnownSnapshot } from "./snapshot-store.js";
+import type { KnownSnapshot, SnapshotStore } from "./snapshot-store.js";
 
 /** It completes the sentence "This node cannot …". */
 export const READ_END = "read its last entries";
@@ -54,6 +55,13 @@ export interface Owner extends Loader {
   readonly repairs?: { readonly continues: boolean } | undefined;
 }
 
+export interface ReadFiles {
+  readonly replay: Replay;
+  readonly ledger: FileLedger;
+  readonly snapshots: SnapshotStore;
+  readonly isAtCheckpoint: boolean;
+}
+
 /**
  * Begins at the checkpoint of the page file, or else at the newest snapshot whose receipt verifies.
  * Verifies every later entry as a backup does. A complete ledger has the same data as both.
@@ -61,7 +69,7 @@ export interface Owner extends Loader {
  * @throws LackError with `repairs`. Otherwise NodeError `fault` if the files cannot be opened, do
  * not verify, or do not fit together.
  */
-export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover") {
+export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover"): Promise<ReadFiles> {
   const { suite, pages, keyring, repairs, hasJoined = false } = owner;
   const { clock } = dataDir.environment;
   const { nowMs } = clock;
@@ -185,6 +193,17 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     await dataDir.repair(written);
     // After the cut nothing else shows the loss, so the gap must be durable before it.
     if (replay.hardState !== decoder.hardState) await dataDir.writeHardState(replay.hardState);
+    // A snapshot ahead may be the last copy of what is lost. With an empty ledger, each was tried.
+    const mayGoAhead = replay.hardState.gap !== undefined && lastSeqno >= firstSeqno;
+    const own = mayGoAhead ? await lastUsable(directory, ahead, owner) : undefined;
+    if (own !== undefined) {
+      const lost = end.type === "hole" ? describeHole(end) : `Its ledger ends with entry ${lastSeqno}`;
+      const next = `it starts from ${own.name}, and gets the earlier entries again. ${lost}. Check the disk`;
+      dataDir.observer?.({ type: "problem", what: READ_END, why: next, atMs: nowMs() });
+      await setChunksAside(dataDir, (chunk) => chunk.first <= own.seqno);
+      pages?.discardFrom(0);
+      return readBack(dataDir, owner, purpose);
+    }
     pages?.removeIfDiscarded();
     // A program that is always killed soon after its start would otherwise never get a checkpoint.
     const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewIndexes === true;
@@ -253,6 +272,23 @@ export async function checkStartsFrom(
   const content = await contentOf(directory, snapshot, owner, undefined, { wanted: OF_THE_SERVICE });
   if (content instanceof LedgerError) throw content;
   new Replay(replayKeysOf(owner), NOTHING_YET, content);
+}
+
+/** The newest of these snapshots that the owner could start from. */
+async function lastUsable(
+  directory: Pick<SnapshotDirectory, "file">,
+  names: readonly SnapshotName[],
+  owner: Owner,
+): Promise<SnapshotName | undefined> {
+  for (const name of names.toReversed()) {
+    try {
+      await checkStartsFrom({ name, file: await directory.file(name.name) }, owner);
+      return name;
+    } catch (error) {
+      if (!(error instanceof LedgerError || error instanceof FaultError) || lacksDescriptors(error)) throw error;
+    }
+  }
+  return undefined;
 }
 
 /** It loads the verifier only now, because an intact ledger starts without that. */
