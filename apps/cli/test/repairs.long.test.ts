@@ -113,16 +113,24 @@ test("the only node repairs itself from the backup that it was given", LONG, asy
   expect((await node.client.get("key-2")).value).toBe("35".padEnd(500_000));
 });
 
-test("a folder that was not closed takes no shorter end from its backup", LONG, async () => {
-  const at = await backedUpFolder();
-  const node = await run(at("folder"), "start", ...LISTEN, "--public");
-  await ok("backup", at("backup"), "--data-dir", at("folder"));
-  await node.client.put("confirmed", 1);
-  await node.stop("SIGKILL");
-  await harm(await pathOf(at("folder"), "open chunk"), "deleted");
-  expect(await command(["ledger", "repair", at("folder"), "--from", at("backup")])).toMatchObject({ code: 1 });
-  expect(await command(["start", "--data-dir", at("folder"), "--archive", at("backup")])).toMatchObject({ code: 1 });
-});
+test.each([0, 2])(
+  "an unclosed folder that also lacks %i committed chunks takes no shorter end",
+  LONG,
+  async (lacked) => {
+    const at = await backedUpFolder();
+    const node = await run(at("folder"), "start", ...LISTEN, "--public");
+    await ok("backup", at("backup"), "--data-dir", at("folder"));
+    await node.client.put("confirmed", 1);
+    await node.stop("SIGKILL");
+    await harm(await pathOf(at("folder"), "open chunk"), "deleted");
+    const names = (await readdir(at("folder/ledger"))).filter((name) => name.endsWith(".committed"));
+    const newestFirst = names.sort((a, b) => b.localeCompare(a, "en", { numeric: true }));
+    for (const name of newestFirst.slice(0, lacked)) await rm(at(`folder/ledger/${name}`));
+    expect(await command(["ledger", "repair", at("folder"), "--from", at("backup")])).toMatchObject({ code: 1 });
+    expect(await readdir(at("folder/ledger"))).toEqual(expect.arrayContaining(names));
+    expect(await command(["start", "--data-dir", at("folder"), "--archive", at("backup")])).toMatchObject({ code: 1 });
+  },
+);
 
 async function flip(path: string, at: number): Promise<void> {
   const bytes = await readFile(path);

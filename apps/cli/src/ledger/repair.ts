@@ -54,7 +54,8 @@ function tryAdvice(hasBackup: boolean): string {
 }
 
 const FROM_OTHERS = "The node repairs that from the other nodes when it runs";
-const FROM_PRIMARY = "The node gets its last entries from the primary when it runs";
+const FROM_PRIMARY =
+  "The node gets its last entries from the primary when it runs. If all nodes have lost them, use `sealane restore` with a backup";
 const ENDS_EARLY = "No copy of its last entries was found. The next start says how to continue";
 
 function lostText(done: RepairedFiles, hasBackup: boolean): string {

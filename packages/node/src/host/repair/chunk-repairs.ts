@@ -67,14 +67,18 @@ export class ChunkRepairs {
   async repair(ranges: readonly SeqnoRange[], top: Top, front?: number, archive?: string): Promise<void> {
     const { damage, ledgerPath } = this.#parts.dataDir;
     let at = top.seqno;
+    // A chunk that could not be written is still a part of its hole, and must not come again.
+    let unchecked = top.seqno;
     for (const { first, last } of ranges.toReversed()) {
       for (at = Math.min(at, last); at >= first;) {
-        const place = await this.chunks.locate(at, top, front, archive);
-        if (place === undefined) return damage.handleChecked({ first: 1, last: at });
+        const found = await this.chunks.locate(at, top, front, archive);
+        if (found === undefined) return damage.handleChecked({ first: 1, last: at });
+        const place = found.file === undefined ? { ...found, last: Math.min(found.last, unchecked) } : found;
         const isHeld = place.file !== undefined || place.folder === (archive ?? ledgerPath);
         const checked = isHeld ? await this.#repair(place, top) : { ...place, missing: [] };
         damage.handleChecked(checked, checked.missing);
-        at = checked.first - 1;
+        unchecked = checked.first - 1;
+        at = unchecked;
       }
     }
   }
