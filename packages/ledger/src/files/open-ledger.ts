@@ -102,6 +102,8 @@ export interface ScanLedgerOptions extends OpenLedgerOptions {
 interface TakenDamage {
   /** The entries up to this one are committed. A later missing file is a hole in the tail. */
   readonly committed: number;
+  /** The ledger continues after this entry. If its chunks end before it, the rest is missing. */
+  readonly continuesAfter?: number | undefined;
   /** Other nodes will send again what the repair removes, so the kept files are only aside. */
   readonly hasPeers: boolean;
   /** With this, a bad sector in the tail counts as damage. `aroundBadSectors` explains it. */
@@ -249,6 +251,9 @@ async function findChunks(
     else if (index < tailStart - 1) older.push(new Chunk(context, { ...name, last, end: UNMEASURED }));
     else older.push(await openBySize(context, { ...name, last }));
   }
+  const [newest, { continuesAfter = 0 } = {}] = [older.at(-1), takesDamage];
+  if (newest?.committed && newest.last < continuesAfter)
+    older.push(Chunk.missing(context, newest.last + 1, continuesAfter));
   const tail: ChunkFile[] = [];
   for (const name of names.slice(tailStart)) {
     const file = await ledgerFile(disk, `${directory}/${name.name}`, name.name);

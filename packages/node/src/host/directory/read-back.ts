@@ -7,7 +7,7 @@ import { type CryptoSuite, pemEncode } from "@sealane/crypto";
 import { LedgerError, type LedgerFile } from "@sealane/ledger";
 import { type FileLedger, type FoundLedger, SnapshotDirectory } from "@sealane/ledger/files";
 import { scanLedger } from "@sealane/ledger/files/internal";
-import { describeHole, isRefusal, mayLackEntries } from "@sealane/ledger/internal";
+import { describeHole, isRefusal, type LedgerEnd, mayLackEntries } from "@sealane/ledger/internal";
 import type { SnapshotName } from "@sealane/ledger/snapshot";
 import { errorCode, errorMessage, seqno } from "@sealane/wire";
 import { FaultError } from "../../base/errors.js";
@@ -65,11 +65,17 @@ export interface ReadFiles {
 /**
  * Begins at the checkpoint of the page file, or else at the newest snapshot whose receipt verifies.
  * Verifies every later entry as a backup does. A complete ledger has the same data as both.
+ * @param continuesAfter - The snapshot from which the node starts although its ledger ends before.
  * @throws LostPageError, perhaps as the cause of another error. Then call this again.
  * @throws LackError with `repairs`. Otherwise NodeError `fault` if the files cannot be opened, do
  * not verify, or do not fit together.
  */
-export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume" | "recover"): Promise<ReadFiles> {
+export async function readBack(
+  dataDir: DataDir,
+  owner: Owner,
+  purpose: "resume" | "recover",
+  continuesAfter?: number,
+): Promise<ReadFiles> {
   const { suite, pages, keyring, repairs, hasJoined = false } = owner;
   const { clock } = dataDir.environment;
   const { nowMs } = clock;
@@ -114,7 +120,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
       // A node that is alone could only refuse, although its checkpoint has all that it needs.
       takesHole: { suite, checksAll: hardState?.hasPeers === true },
       // A recovery makes this ledger the truth, so it takes no damage.
-      takesDamage: purpose === "resume" ? { committed, hasPeers, onRefused } : undefined,
+      takesDamage: purpose === "resume" ? { committed, continuesAfter, hasPeers, onRefused } : undefined,
       // This matters only for an empty ledger. The snapshot is verified later.
       snapshot,
     });
@@ -122,6 +128,11 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     if (closed !== undefined) await requireOwnSecrets(dataDir, suite, found, closed);
     needed = { ...needed, through: lastSeqno };
     if (mayLackEntries(end)) stopsAt({ from: Math.max(firstSeqno, lastSeqno), cuts: true });
+    const goAhead = async (): Promise<number | undefined> =>
+      continuesAfter === undefined ? leaveEnd(dataDir, owner, found, files) : undefined;
+    // With a gap from before, the node needs none of the entries that it still has.
+    const early = hardState?.gap !== undefined && purpose === "resume" ? await goAhead() : undefined;
+    if (early !== undefined) return readBack(dataDir, owner, purpose, early);
     const isHeld = checkpoint !== undefined && checkpoint.seqno >= firstSeqno && checkpoint.seqno <= lastSeqno;
     const atCheckpoint = isHeld ? await found.entryAt(checkpoint.seqno).catch(unlessDamaged) : undefined;
     if (isHeld && !(atCheckpoint && decoder.isIntact(atCheckpoint))) stopsAt({});
@@ -193,17 +204,8 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     await dataDir.repair(written);
     // After the cut nothing else shows the loss, so the gap must be durable before it.
     if (replay.hardState !== decoder.hardState) await dataDir.writeHardState(replay.hardState);
-    // A snapshot ahead may be the last copy of what is lost. With an empty ledger, each was tried.
-    const mayGoAhead = replay.hardState.gap !== undefined && lastSeqno >= firstSeqno;
-    const own = mayGoAhead ? await lastUsable(directory, ahead, owner) : undefined;
-    if (own !== undefined) {
-      const lost = end.type === "hole" ? describeHole(end) : `Its ledger ends with entry ${lastSeqno}`;
-      const next = `it starts from ${own.name}, and gets the earlier entries again. ${lost}. Check the disk`;
-      dataDir.observer?.({ type: "problem", what: READ_END, why: next, atMs: nowMs() });
-      await setChunksAside(dataDir, (chunk) => chunk.first <= own.seqno);
-      pages?.discardFrom(0);
-      return readBack(dataDir, owner, purpose);
-    }
+    const late = hardState?.gap === undefined && replay.hardState.gap !== undefined ? await goAhead() : undefined;
+    if (late !== undefined) return readBack(dataDir, owner, purpose, late);
     pages?.removeIfDiscarded();
     // A program that is always killed soon after its start would otherwise never get a checkpoint.
     const hasBuilt = (isExpected && !isAtCheckpoint) || replay.state.store.paged?.hasNewIndexes === true;
@@ -224,6 +226,7 @@ export async function readBack(dataDir: DataDir, owner: Owner, purpose: "resume"
     }
     if (end.type === "hole") dataDir.damage.cutChunk = end.file;
     if (lastSeqno < firstSeqno) ledger.startAfter(start);
+    else if (continuesAfter !== undefined) dataDir.damage.suspect(continuesAfter);
     return { replay, ledger, snapshots, isAtCheckpoint };
   } catch (cause) {
     if (!(cause instanceof FaultError || cause instanceof LedgerError)) throw cause;
@@ -261,6 +264,37 @@ function unlessDamaged(error: unknown): undefined {
   throw error;
 }
 
+/**
+ * Prepares a start from a snapshot that is ahead of the ledger, because that may be the last copy
+ * of what the ledger has lost. The record must have a gap already.
+ * @returns the seqno of the newest one that the owner can start from. Without one, nothing changes.
+ */
+async function leaveEnd(
+  dataDir: DataDir,
+  owner: Owner,
+  { firstSeqno, lastSeqno, end }: FoundLedger & { readonly end: LedgerEnd },
+  snapshots: readonly SnapshotName[],
+): Promise<number | undefined> {
+  // An empty ledger continues after any snapshot.
+  if (lastSeqno < firstSeqno) return undefined;
+  const directory = SnapshotDirectory.inspect(dataDir.snapshotsPath, dataDir.disk);
+  for (const name of snapshots.filter((each) => each.seqno > lastSeqno).toReversed()) {
+    try {
+      await checkStartsFrom({ name, file: await directory.file(name.name) }, owner);
+    } catch (error) {
+      if (!(error instanceof LedgerError || error instanceof FaultError) || lacksDescriptors(error)) throw error;
+      continue;
+    }
+    const lost = end.type === "hole" ? describeHole(end) : `Its ledger ends with entry ${lastSeqno}`;
+    const why = `it starts from ${name.name}, and gets the missing entries again. ${lost}. Check the disk`;
+    dataDir.observer?.({ type: "problem", what: READ_END, why, atMs: dataDir.environment.clock.nowMs() });
+    await setChunksAside(dataDir, (chunk) => !chunk.committed && chunk.first <= name.seqno);
+    owner.pages?.discardFrom(0);
+    return name.seqno;
+  }
+  return undefined;
+}
+
 /** @throws LedgerError or FaultError unless the owner could start from this snapshot. */
 export async function checkStartsFrom(
   { name, file }: { readonly name: SnapshotName; readonly file: Pick<LedgerFile, "size" | "read"> },
@@ -272,23 +306,6 @@ export async function checkStartsFrom(
   const content = await contentOf(directory, snapshot, owner, undefined, { wanted: OF_THE_SERVICE });
   if (content instanceof LedgerError) throw content;
   new Replay(replayKeysOf(owner), NOTHING_YET, content);
-}
-
-/** The newest of these snapshots that the owner could start from. */
-async function lastUsable(
-  directory: Pick<SnapshotDirectory, "file">,
-  names: readonly SnapshotName[],
-  owner: Owner,
-): Promise<SnapshotName | undefined> {
-  for (const name of names.toReversed()) {
-    try {
-      await checkStartsFrom({ name, file: await directory.file(name.name) }, owner);
-      return name;
-    } catch (error) {
-      if (!(error instanceof LedgerError || error instanceof FaultError) || lacksDescriptors(error)) throw error;
-    }
-  }
-  return undefined;
 }
 
 /** It loads the verifier only now, because an intact ledger starts without that. */

@@ -82,7 +82,9 @@ export async function readRepaired<T>(
       const lostEnd = lostEndText(top, dataDir.damage.state.missing);
       if (lostEnd !== undefined) throw new NodeError("fault", `The ledger of this node has lost entries: ${lostEnd}.`);
       if (repairs.count > count || lack.isDoubt) return true;
-      ranges = dataDir.damage.state.missing.filter(({ last }) => last >= first && last <= top.seqno);
+      ranges = dataDir.damage.state.missing
+        .filter((range) => range.last >= first && range.first <= top.seqno)
+        .map((range) => ({ first: range.first, last: Math.min(range.last, top.seqno) }));
       const needed = ranges.filter((range) => range.first <= through).at(-1)?.last;
       if (refusal === undefined) {
         // A vote with a gap would not help before all voters are there, so waiting costs nothing.
