@@ -1,5 +1,5 @@
 /** How a replica becomes primary, votes for others, and steps down (docs/spec/consensus.md §9). */
-import { type NodeId, seqno, VIEW_MAX } from "@sealane/wire";
+import { type NodeId, seqno, VIEW_MAX, type View } from "@sealane/wire";
 import {
   ELECTION_PRE_VOTE,
   ELECTION_REGULAR,
@@ -14,13 +14,15 @@ import type { Membership } from "./membership.js";
 import type { Primary } from "./primary.js";
 import type { ReplicaState } from "./replica-state.js";
 import { FREE_VIEWS } from "./timing/view-allowance.js";
-import { elects, reaches, type VoteMark } from "./votes.js";
+import { elects, reaches, rulesOutLoss, type VoteMark } from "./votes.js";
 
 export class Elections<E extends Entry> {
   readonly #state: ReplicaState<E>;
   readonly #membership: Membership<E>;
   readonly #primary: Primary<E>;
   readonly #gap: OwnGap<E>;
+  /** The last view that this node has won although too many voters had a gap to rule out a loss. */
+  wonInDoubt: View | undefined;
 
   constructor(state: ReplicaState<E>, membership: Membership<E>, primary: Primary<E>, gap: OwnGap<E>) {
     this.#state = state;
@@ -104,6 +106,8 @@ export class Elections<E extends Entry> {
     this.#state.addVote(from, mark);
     const { log, role, votes } = this.#state;
     if (!log.configurations.every((each) => elects(each, votes))) return;
+    const isInDoubt = !log.configurations.every((each) => rulesOutLoss(each, votes));
+    if (role === "candidate" && isInDoubt) this.wonInDoubt = this.#state.view;
     if (role === "pre-vote-candidate") this.#startElection();
     else if (role === "candidate") this.becomePrimary();
   }

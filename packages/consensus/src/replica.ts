@@ -183,6 +183,11 @@ export class Replica<E extends Entry = Entry> {
     return this.#transfers.target;
   }
 
+  /** @internal The last view that this node has won without votes that rule out a loss. */
+  get wonInDoubt(): View | undefined {
+    return this.#elections.wonInDoubt;
+  }
+
   /** Whether there are enough views left for the input `start`. */
   get mayStart(): boolean {
     return this.view + STARTING_VIEW_INCREMENT <= VIEW_MAX;

@@ -33,6 +33,7 @@ const change = (dir: string, harm: (bytes: Buffer) => Uint8Array): void =>
   writeFileSync(openChunk(dir), harm(readFileSync(openChunk(dir))));
 const flip = (at: number) => (dir: string) => change(dir, (bytes) => bytes.with(at, (bytes.at(at) ?? 0) ^ 4));
 const zero = (at: number) => (dir: string) => change(dir, (bytes) => bytes.fill(0, at, at + 4_096));
+const tear = (dir: string): void => change(dir, (bytes) => Buffer.concat([bytes, Buffer.alloc(4_096)]));
 const HARMS: Record<string, (dir: string) => void> = {
   "a bit in its header": flip(1),
   "a bit in its first entry": flip(100),
@@ -134,7 +135,10 @@ test("a node starts from a snapshot that is ahead of its ledger, and gets all it
   expect(lonely.node.state().gap).toBe(true);
   expect(problemsOf(lonely)).toContain("it starts from snapshot_");
   expect(await get(lonely, "key-9", "?consistency=serializable")).toBe(textOf("key-9"));
+  await expect.poll(() => problemsOf(lonely)).toContain("no good copy of the entries");
   await lonely.node.stop();
+  // Every command still finds the entries that it has.
+  expect(readdirSync(join(pair.dirs[0], "ledger"))).toEqual([expect.stringMatching(/^ledger_1-\d+\.committed$/)]);
   await expectWholeLedger(pair);
 });
 
@@ -241,8 +245,20 @@ test("a recovery refuses a hole, also after a start has turned it into a gap", a
   await expect(recover()).rejects.toEqual(refused("fault"));
 });
 
+test.each([
+  [1, false],
+  [2, true],
+  [3, true],
+])("after %i of three nodes have a torn end, it is %s that the primary warns of a loss", async (count, warns) => {
+  const dirs = await plain().copies();
+  for (const dir of dirs.slice(0, count)) tear(dir);
+  const { nodes, primary } = await resumeAll(dirs);
+  await put(primary, "later");
+  const warnings = nodes.flatMap((each) => problemsOf(each).match(/^rule out a loss/gm) ?? []);
+  expect(warnings.length > 0).toBe(warns);
+});
+
 test("a recovery refuses an end that may only be torn", async () => {
-  const tear = (dir: string): void => change(dir, (bytes) => Buffer.concat([bytes, Buffer.alloc(4_096)]));
   const recover = (dataDir: string) => WatchedNode.start({ service: { type: "recover" }, dataDir });
   const [, dir] = await plain().copies();
   tear(dir);

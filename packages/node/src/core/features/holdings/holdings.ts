@@ -59,6 +59,7 @@ export function holdings(parts: NodeParts<FetchPastOutput | SkipAheadOutput>, kn
     isUrgent ||= known.hasGap !== log.hasGap;
     known.hasGap = log.hasGap;
     troubles.handleGap(log.hasGap);
+    troubles.handleElection(log.replica.wonInDoubt);
   }
 
   return {
