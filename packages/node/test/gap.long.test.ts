@@ -5,6 +5,7 @@ import { nodeDisk } from "@sealane/ledger/files";
 import { parseTxId } from "@sealane/wire";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { storedState } from "../src/files-internal.js";
+import { repairFiles } from "../src/host/repair/repair-files.js";
 import { changeFields, withCopy } from "./kept-files.js";
 import {
   copyOf,
@@ -139,6 +140,8 @@ test("a node starts from a snapshot that is ahead of its ledger, and gets all it
   await lonely.node.stop();
   // Every command still finds the entries that it has.
   expect(readdirSync(join(pair.dirs[0], "ledger"))).toEqual([expect.stringMatching(/^ledger_1-\d+\.committed$/)]);
+  // The command has not looked for the lost end, so it must not say that there is no copy of it.
+  expect(await repairFiles(pair.dirs[0], [], () => {})).toMatchObject({ missing: [] });
   await expectWholeLedger(pair);
 });
 

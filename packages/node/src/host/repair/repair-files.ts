@@ -84,6 +84,9 @@ export async function repairFiles(
     await dataDir.damage.sync();
     const { record, top } = await findEnd(dataDir, keyring, repairs, isRunning);
     const first = await repairEntries(dataDir, repairs, record, top);
+    // Only a primary can replace the lost end of a node with a gap, even if a backup has it.
+    const end = isRunning ? record.commitSeqno : top.seqno;
+    if (record.gap !== undefined) dataDir.damage.handleChecked({ first: end + 1, last: Number.MAX_SAFE_INTEGER });
     const snapshots = await repairSnapshots(dataDir, keyring, [...archives, ...folders], record, top);
     await dataDir.damage.save();
     const { missing } = dataDir.damage.state;
