@@ -10,13 +10,19 @@ import type { DataDir } from "./data-dir.js";
 /**
  * The oldest chunk goes first. So after a crash the ledger still has no gap, and an earlier release
  * finds every acknowledged entry or refuses to start.
+ * @returns those chunks, oldest first.
  */
-export async function setChunksAside(dataDir: DataDir, isLeaving: (chunk: ChunkName) => boolean): Promise<void> {
+export async function setChunksAside(
+  dataDir: DataDir,
+  isLeaving: (chunk: ChunkName) => boolean,
+): Promise<readonly ChunkName[]> {
   const { disk, ledgerPath } = dataDir;
   const names = await dataDir.names("ledger");
-  for (const { name } of parseChunkNames(names).filter(isLeaving)) {
+  const leaving = parseChunkNames(names).filter(isLeaving);
+  for (const { name } of leaving) {
     await dataDir.checkLately();
     await disk.rename(join(ledgerPath, name), join(ledgerPath, asideName(name, names))).catch(unlessMissing);
   }
   await disk.syncDirectory(ledgerPath);
+  return leaving;
 }

@@ -226,7 +226,6 @@ export async function readBack(
     }
     if (end.type === "hole") dataDir.damage.cutChunk = end.file;
     if (lastSeqno < firstSeqno) ledger.startAfter(start);
-    else if (continuesAfter !== undefined) dataDir.damage.suspect(continuesAfter);
     return { replay, ledger, snapshots, isAtCheckpoint };
   } catch (cause) {
     if (!(cause instanceof FaultError || cause instanceof LedgerError)) throw cause;
@@ -288,7 +287,9 @@ async function leaveEnd(
     const lost = end.type === "hole" ? describeHole(end) : `Its ledger ends with entry ${lastSeqno}`;
     const why = `it starts from ${name.name}, and gets the missing entries again. ${lost}. Check the disk`;
     dataDir.observer?.({ type: "problem", what: READ_END, why, atMs: dataDir.environment.clock.nowMs() });
-    await setChunksAside(dataDir, (chunk) => !chunk.committed && chunk.first <= name.seqno);
+    const [oldest] = await setChunksAside(dataDir, (chunk) => !chunk.committed && chunk.first <= name.seqno);
+    // The files that are aside stay until all these entries are repaired.
+    dataDir.damage.suspect(Math.min(oldest?.first ?? name.seqno, lastSeqno + 1), name.seqno);
     owner.pages?.discardFrom(0);
     return name.seqno;
   }
