@@ -59,7 +59,7 @@ import { Machine } from "./state/machine.js";
 import { nodeInfos, serviceInfo } from "./state/tables.js";
 
 /** The read-only part of a replica (docs/spec/consensus.md §3). */
-export type Replication = Omit<Replica, "handle" | "pollOutput" | "hardState">;
+export type Replication = Omit<Replica, "handle" | "pollOutput" | "hardState" | "wonInDoubt">;
 
 export class NodeCore {
   readonly #outputs: OutputQueue<Output>;
