@@ -1,6 +1,7 @@
 /** Damages the files of nodes, remembers that, and judges by it whether a node may fail. */
 import { basename } from "node:path/posix";
 import { errorMessage } from "@sealane/wire";
+import type { EntryId } from "./holdings.js";
 import { DATA_DIR, type Machine, type World } from "./machine.js";
 import type { StoredFile } from "./stored-file.js";
 import { Violation } from "./violation.js";
@@ -64,6 +65,18 @@ export class Damage {
       else if (kind === "zeroed block") file.damage(new Uint8Array(blockBytes), at - (at % blockBytes));
       else this.#flip(path, file, at, random.below(8));
     });
+  }
+
+  /** Flips a bit in this entry, if the machine has its chunk. */
+  flipEntry(machine: Machine, id: EntryId): void {
+    const { random, tell, entries } = this.#world;
+    const [path, entry] = [lastChunkOf(machine, id.seqno), entries.get(id)];
+    if (path === undefined || entry === undefined) return;
+    const [file, at] = [machine.disk.file(path), entry.offset + random.below(entry.bytes.length)];
+    if (at >= file.durable.length) return;
+    tell(`${machine.name}: flipped bit in ${path} at ${at}, in entry ${id.seqno}`);
+    this.#note(machine, path);
+    this.#writes.damage(() => this.#flip(path, file, at, random.below(8)));
   }
 
   /** @throws Violation if these bytes have a flipped bit of a ledger or a snapshot. */
@@ -144,8 +157,9 @@ export class Damage {
   }
 }
 
-function lastChunkOf({ disk }: Machine): string | undefined {
+/** The last chunk that begins with the entry `upTo` or an earlier one. */
+function lastChunkOf({ disk }: Machine, upTo = Number.POSITIVE_INFINITY): string | undefined {
   const firstOf = (path: string): number => Number(CHUNK.exec(path)?.[1]);
   const chunks = [...disk.names.keys()].filter((path) => path.startsWith(`${DATA_DIR}/`) && CHUNK.test(path));
-  return chunks.sort((a, b) => firstOf(a) - firstOf(b)).at(-1);
+  return chunks.sort((a, b) => firstOf(a) - firstOf(b)).findLast((path) => firstOf(path) <= upTo);
 }

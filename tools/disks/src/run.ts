@@ -11,13 +11,15 @@ import type { World } from "./machine.js";
 import { Network } from "./network.js";
 import { Scene } from "./scene.js";
 import { foundService } from "./service.js";
-import { takeStep } from "./steps.js";
+import { catchUpFromDisk, takeStep } from "./steps.js";
 import { type Rule, Violation } from "./violation.js";
 import { VirtualTime } from "./virtual-time.js";
 
 const STEPS = 30;
 /** One in this many runs ends with the loss of all nodes but a damaged one. */
 const DISASTER_EVERY = 8;
+/** One in this many runs has a last step in which a node needs a damaged entry of the primary. */
+const CATCH_UP_EVERY = 3;
 const NODE_COUNTS = [1, 2, 3, 3, 3, 3, 3, 5];
 
 export interface Run {
@@ -78,6 +80,7 @@ export async function run(seed: number): Promise<Run> {
 
 async function live(scene: Scene, seed: number): Promise<void> {
   for (let step = 0; step < STEPS; step++) await takeStep(scene);
+  if (seed % CATCH_UP_EVERY === 0) await catchUpFromDisk(scene);
   await finish(scene);
   if (seed % DISASTER_EVERY === 0) await continueFromDamage(scene);
 }

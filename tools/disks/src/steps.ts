@@ -188,7 +188,7 @@ async function outvoteGoodCopy(scene: Scene): Promise<void> {
   await write(scene);
 }
 
-/** A node misses writes, and the others must send them from disks that may be damaged by then. */
+/** A node misses writes, and the end of the primary's ledger may be damaged when it returns. */
 async function catchUpFromDamage(scene: Scene): Promise<void> {
   const lagging = scene.world.random.pick(scene.machines);
   const others = scene.machines.filter((machine) => machine !== lagging);
@@ -200,6 +200,28 @@ async function catchUpFromDamage(scene: Scene): Promise<void> {
   if (primary !== undefined && scene.badDisks.includes(primary)) scene.damage.inflict(primary, "flipped bit", true);
   await comeBack(scene);
   await scene.world.time.sleep(500);
+}
+
+/**
+ * The primary must read a damaged entry to send it. A node has megabytes of entries in memory, but
+ * after a restart only those after its snapshot or checkpoint.
+ */
+export async function catchUpFromDisk(scene: Scene): Promise<void> {
+  const { machines, world, writes } = scene;
+  const lagging = world.random.pick(machines);
+  const others = machines.filter((machine) => machine !== lagging);
+  scene.kill(lagging);
+  await comeBack(scene, others);
+  const { length } = writes.confirmed;
+  for (let rounds = 0; rounds < 3; rounds++) await write(scene);
+  for (const machine of others) scene.kill(machine);
+  await comeBack(scene, others);
+  await world.time.sleep(500);
+  const missed = writes.confirmed[length];
+  const primary = others.find(({ node }) => node?.state().role === "primary");
+  if (missed && primary && scene.badDisks.includes(primary)) scene.damage.flipEntry(primary, missed.id);
+  await comeBack(scene);
+  await world.time.sleep(500);
 }
 
 async function writeToFullDisk(scene: Scene): Promise<void> {
