@@ -145,6 +145,27 @@ test("a node starts from a snapshot that is ahead of its ledger, and gets all it
   await expectWholeLedger(pair);
 });
 
+test("a node does not give up a snapshot ahead of its ledger because its disk refuses all reads", async () => {
+  const pair = await pairWithSnapshotAhead();
+  const names = readdirSync(pair.snapshots);
+  const { open } = nodeDisk;
+  let isFailing = false;
+  const spy = vi.spyOn(nodeDisk, "open").mockImplementation((path, mode, ...rest) => {
+    isFailing ||= path.startsWith(pair.snapshots) && path.endsWith(".committed");
+    const error = Object.assign(new Error("EIO"), { code: "EIO" });
+    return isFailing && mode === "read" ? Promise.reject(error) : open(path, mode, ...rest);
+  });
+  onTestFinished(() => spy.mockRestore());
+  // The snapshot at the end of its only chunk would be read first, by other code.
+  const last = Number(/-(\d+)/.exec(readdirSync(join(pair.dirs[0], "ledger"))[0])?.[1]);
+  const ahead = names.filter((name) => name.endsWith(".committed") && Number(name.split("_")[1]) > last);
+  for (const name of names.filter((each) => !ahead.includes(each))) rmSync(join(pair.snapshots, name));
+  await expect(resume(pair.dirs[0], pair.options)).rejects.toThrow("EIO");
+  expect(readdirSync(pair.snapshots)).toEqual(ahead);
+  spy.mockRestore();
+  expect(problemsOf(await expectWholeLedger(pair))).toContain("it starts from snapshot_");
+});
+
 test("a node keeps its ledger if the snapshots that are ahead of it are damaged", async () => {
   const pair = await pairWithSnapshotAhead();
   for (const path of readdirSync(pair.snapshots).map((name) => join(pair.snapshots, name)))

@@ -282,6 +282,7 @@ async function leaveEnd(
       await checkStartsFrom({ name, file: await directory.file(name.name) }, owner);
     } catch (error) {
       if (!(error instanceof LedgerError || error instanceof FaultError) || lacksDescriptors(error)) throw error;
+      if (isRefusal(error)) await dataDir.requireReadable();
       continue;
     }
     const lost = end.type === "hole" ? describeHole(end) : `Its ledger ends with entry ${lastSeqno}`;
