@@ -3,7 +3,6 @@
  * restores backups. No key and nonce may ever seal two different texts.
  */
 import { spawn } from "node:child_process";
-import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { cp, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -14,6 +13,7 @@ import { expect, onTestFinished } from "vitest";
 import { finished, launch, sealane, started } from "../command.js";
 import { HOST } from "../listen.js";
 import { newDirectory } from "../service.js";
+import { putNotes } from "./notes.mjs";
 
 const WATCH = new URL("watch-seals.mjs", import.meta.url);
 const PROGRAM = fileURLToPath(new URL("program.mjs", import.meta.url));
@@ -96,7 +96,7 @@ export class Folder extends Subject {
   key = join(this.live, "key.pem");
 
   async write(end, bytes, meanwhile) {
-    const child = spawn(process.execPath, [PROGRAM, this.first, "50", `${bytes}`], {
+    const child = spawn(process.execPath, [PROGRAM, this.first, `${bytes}`], {
       env: { ...process.env, ...this.env },
     });
     const ended = finished(child);
@@ -135,9 +135,7 @@ export class Service extends Subject {
     );
     const serviceCertificate = await readFile(join(this.first, "service.pem"), "utf8");
     const client = connect({ urls: nodes.map(({ apiUrl }) => apiUrl), serviceCertificate });
-    const ids = [];
-    for (let index = 0; index < 50; index++)
-      ids.push((await client.put(`note-${index % 40}`, randomBytes(bytes / 2).toString("hex"))).txId);
+    const ids = await putNotes(client, bytes);
     client.close();
     await meanwhile?.();
     for (const node of nodes) node.process.kill(end === "kill" ? "SIGKILL" : "SIGTERM");
