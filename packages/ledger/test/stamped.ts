@@ -19,7 +19,7 @@ import { CALLER_TABLE } from "../src/entry/stamp.js";
 import { statementWrites } from "../src/entry/statement-entry.js";
 import { eventsIn } from "../src/prove/event-marks.js";
 import { LaterLinks } from "../src/prove/later-links.js";
-import { makeExportPage, makeRecordedExportPage } from "../src/prove/make-export.js";
+import { type ExportQuestion, makeExportPage, makeRecordedExportPage } from "../src/prove/make-export.js";
 import { draftKeyProof, makeKeyProof } from "../src/prove/make-proof.js";
 import { makeStatePage, type StateQuestion } from "../src/prove/make-state.js";
 import type { Making, Prover } from "../src/prove/page-maker.js";
@@ -97,6 +97,8 @@ export class StampedLedger {
   firstHeld = 1;
   /** Without it, a state reads every entry. */
   listMap: StateQuestion["listMap"] = (map, range) => this.state.entries(map, range);
+  /** Without it, an export reads every entry. */
+  skip: ExportQuestion["skip"];
   /** With them, last pages have the version that names them. */
   keyCodecs: StateQuestion["keyCodecs"];
   /** With it, exports and states have the version that marks events. */
@@ -295,7 +297,7 @@ export class StampedLedger {
     const { state } = this;
     const hasNoKeys = prefix !== "" && state.entries(map, { prefix: utf8(prefix) }).length === 0;
     const knowledge = this.marksEvents ? { wasEvent: eventsIn(state), hasNoKeys } : undefined;
-    return { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state), knowledge };
+    return { lastChange: lastChangeOf(state, map), firstStamp: firstStamp(state), knowledge, skip: this.skip };
   }
 
   *#follow(make: (cursor: string | undefined) => Making<string | Draft>): Generator<string> {

@@ -122,6 +122,7 @@ function* fill(page: PageMaker, question: ExportQuestion, start: ExportPosition)
     const from = at;
     if (skip !== undefined) at = yield* skip(at);
     if (at > lastChange) break;
+    room.countGap(at - from);
     shortSteps = at - from < SHORT_STEP ? shortSteps + 1 : 0;
     const isDense = skip === undefined || shortSteps > SHORT_STEP;
     // The proof needs the next signature, and in a folder that is most often the next entry.

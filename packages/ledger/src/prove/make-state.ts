@@ -25,8 +25,6 @@ import { StateSurvey, type SurveyQuestion } from "./state-survey.js";
 const ID_BYTES = 8;
 /** A page scans a gap of up to this many entries. That is faster than reading signatures for it. */
 const SCANNED_GAP_MAX = 64;
-/** To skip a gap takes about as long as a scan of this many entries, for each level of the tree. */
-const LEVEL_COST = 4;
 
 export interface StateQuestion {
   readonly map: string;
@@ -132,7 +130,7 @@ function* fill(prover: Prover, page: PageMaker, question: StateQuestion, progres
     const needed = survey?.nextFrom(progress.at) ?? progress.at;
     if (needed > last) break;
     if (needed - progress.at > SCANNED_GAP_MAX) {
-      room.countWork(LEVEL_COST * Math.log2(needed - progress.at));
+      room.countGap(needed - progress.at);
       progress.at = needed;
     }
     if (room.isFull) return false;

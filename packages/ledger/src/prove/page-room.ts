@@ -6,6 +6,8 @@ import type { Change, Stamped } from "../entry/stamp.js";
 const PAGE_BYTES = 1_048_576;
 const SCANNED_ENTRIES_MAX = 4_096;
 const SCANNED_BYTES_MAX = 4 * 1_048_576;
+/** To skip a gap takes about as long as a scan of this many entries, for each level of the tree. */
+const LEVEL_COST = 8;
 /** About how much JSON a transaction takes without its changes, and a change without its data. */
 const TRANSACTION_BYTES = 500;
 const CHANGE_BYTES = 90;
@@ -31,6 +33,11 @@ export class PageRoom {
   /** Counts other work that takes as long as a scan of this many entries. */
   countWork(entries: number): void {
     this.#scannedEntries += entries;
+  }
+
+  /** Counts skipped entries. The hashes that stand for them come from reading signatures. */
+  countGap(entries: number): void {
+    this.countWork(LEVEL_COST * Math.log2(1 + entries));
   }
 
   countScanned({ bytes }: DecodedEntry): void {
