@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { LoneCore } from "../lone-core.js";
 import { decoders, type Target } from "./decoders.js";
-import { BODY_BYTES_MAX, fuzz, quickest, type Report, type Worst } from "./fuzz.js";
+import { BODY_BYTES_MAX, fuzz, type Report, type Worst } from "./fuzz.js";
 import { frames, hostRoutes, receiptsUnderLargeSignature, routes } from "./routes.js";
 import { sessions } from "./sessions.js";
 
@@ -31,12 +31,8 @@ const targets = [
 export function testHostileInput(inputs: number): void {
   test("no input from a stranger makes a node fail, stall, or use much memory", async () => {
     const { slowest, largest } = await report("anybody", inputs);
-    const objects = `[${'{"a":1},'.repeat(BODY_BYTES_MAX / 8)}0]`;
-    const ratio =
-      slowest.value / (await quickest({ name: "JSON.parse", run: () => JSON.parse(objects) }, new Uint8Array()));
-    process.stdout.write(`the slowest took ${ratio.toFixed(1)} times as long as JSON.parse\n`);
-    expect(ratio).toBeLessThan(BUSY_RATIO_MAX);
-    expect(largest.value).toBeLessThan(MEMORY_BYTES_MAX);
+    expect(slowest.value, show(slowest, "times JSON.parse")).toBeLessThan(BUSY_RATIO_MAX);
+    expect(largest.value, show(largest, "bytes")).toBeLessThan(MEMORY_BYTES_MAX);
   });
 
   test("no answer from a node makes its reader fail", async () => {
@@ -49,7 +45,7 @@ async function report(sender: Target["sender"], inputs: number): Promise<Report>
   const found = await fuzz(theirs, inputs, BODY_BYTES_MAX);
   const megabytes = { ...found.largest, value: found.largest.value / 1_048_576 };
   process.stdout.write(
-    `${found.inputs} inputs from ${sender}; slowest: ${show(found.slowest, "ms")}; largest: ${show(megabytes, "MiB")}\n`,
+    `${found.inputs} inputs from ${sender}; slowest: ${show(found.slowest, "times JSON.parse")}; largest: ${show(megabytes, "MiB")}\n`,
   );
   return found;
 }

@@ -10,9 +10,11 @@ import { mutate, PIECES, Random, withHeavyJson } from "./mutate.js";
 export interface Worst {
   readonly target: string;
   readonly input: Uint8Array;
-  /** Milliseconds of a processor, or bytes. */
+  /** Bytes of memory, or how many times as long as `JSON.parse` needs for a body of small objects. */
   readonly value: number;
 }
+
+type Runner = Pick<Target, "name" | "run">;
 
 export interface Report {
   readonly inputs: number;
@@ -36,6 +38,9 @@ const VALUES = JSON_VALUES_MAX - 200;
 export async function fuzz(targets: readonly Target[], inputs: number, bodyBytes: number): Promise<Report> {
   const nothing = { target: "none", input: new Uint8Array(0), value: 0 };
   let [slowest, largest, tried]: [Worst, Worst, number] = [nothing, nothing, 0];
+  const objects = `[${'{"a":1},'.repeat(bodyBytes / 8)}0]`;
+  const yardstick: Runner = { name: "JSON.parse", run: () => JSON.parse(objects) };
+  let recordMs = 0;
   const shares = targets.reduce((sum, { share }) => sum + share, 0);
   for (const [index, target] of targets.entries()) {
     const count = Math.ceil((inputs * target.share) / shares);
@@ -43,10 +48,11 @@ export async function fuzz(targets: readonly Target[], inputs: number, bodyBytes
       tried += 1;
       const { ms, bytes } = await measure(target, input);
       if (bytes > largest.value) largest = { target: target.name, input, value: bytes };
-      if (ms <= slowest.value) continue;
       // The garbage collector may have caused the delay, so try again.
-      const value = Math.min(ms, await quickest(target, input));
-      if (value > slowest.value) slowest = { target: target.name, input, value };
+      if (ms <= recordMs || (await measure(target, input)).ms <= recordMs) continue;
+      const { ratio, leastMs } = await compare(target, yardstick, input);
+      recordMs = Math.max(recordMs, leastMs);
+      if (ratio > slowest.value) slowest = { target: target.name, input, value: ratio };
     }
   }
   return { inputs: tried, slowest, largest };
@@ -72,13 +78,26 @@ function* hostileInputs(
   }
 }
 
-export async function quickest(target: Target, input: Uint8Array): Promise<number> {
-  let least = Number.POSITIVE_INFINITY;
-  for (let again = 0; again < 4; again++) least = Math.min(least, (await measure(target, input)).ms);
-  return least;
+/**
+ * The speed of a shared machine can change by a factor of three within seconds. So the two take
+ * turns, and the median of five ratios counts.
+ */
+async function compare(
+  target: Runner,
+  yardstick: Runner,
+  input: Uint8Array,
+): Promise<{ ratio: number; leastMs: number }> {
+  const ratios: number[] = [];
+  let leastMs = Number.POSITIVE_INFINITY;
+  while (ratios.length < 5) {
+    const { ms } = await measure(target, input);
+    ratios.push(ms / (await measure(yardstick, input)).ms);
+    leastMs = Math.min(leastMs, ms);
+  }
+  return { ratio: ratios.sort((a, b) => a - b)[2] as number, leastMs };
 }
 
-async function measure(target: Target, input: Uint8Array): Promise<{ ms: number; bytes: number }> {
+async function measure(target: Runner, input: Uint8Array): Promise<{ ms: number; bytes: number }> {
   const before = getHeapStatistics();
   const start = process.cpuUsage();
   try {
