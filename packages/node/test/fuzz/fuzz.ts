@@ -10,7 +10,7 @@ import { mutate, PIECES, Random, withHeavyJson } from "./mutate.js";
 export interface Worst {
   readonly target: string;
   readonly input: Uint8Array;
-  /** Bytes of memory, or how many times as long as `JSON.parse` needs for a body of small objects. */
+  /** Bytes of memory, or the time in units of `JSON.parse` for a body of small objects. */
   readonly value: number;
 }
 
