@@ -99,13 +99,12 @@ test("status fails soon after a running node has lost an older chunk", async () 
   const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
   onTestFinished(() => client.close());
   for (let value = 0; node.state().snapshots.last < 80; value++) await client.put("key", value);
-  expect(await status()).toMatchObject({ code: 0 });
+  // The node may have noted its snapshot. Then it reports that loss until it has checked a new one.
+  await expect.poll(() => status()).toMatchObject({ code: 0 });
   const [, second] = (await readdir(folder)).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
   await rm(join(folder, second));
-  await vi.waitFor(
-    async () => expect(await status()).toMatchObject({ code: 1, out: expect.stringContaining("DAMAGED") }),
-    60_000,
-  );
+  const out = expect.stringMatching(/lacks (entry|the entries) \d.*DAMAGED/s);
+  await vi.waitFor(async () => expect(await status()).toMatchObject({ code: 1, out }), 60_000);
 });
 
 test("status and ledger verify fail if the only node has lost its oldest entries", async () => {
