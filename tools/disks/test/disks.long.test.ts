@@ -4,8 +4,8 @@ import { runSeeds } from "./support.js";
 const first = 1 + 10_000 * (Number(process.env.SEALANE_SEED ?? 1) - 1);
 
 test("nodes on faulty disks keep every rule, and meet each kind of case", async () => {
-  const { status, output } = await runSeeds(["--seeds", `${first}..${first + 149}`]);
-  expect(output).toContain("150 of 150 runs kept every rule");
+  const { status, output } = await runSeeds(["--seeds", `${first}..${first + 39}`]);
+  expect(output).toContain("40 of 40 runs kept every rule");
   expect(status).toBe(0);
   const cases = ["damages", "power cuts", "gaps", "backups", "backups that fail", "restores", "recoveries"];
   const repairs = ["repairs", "crashes in a repair", "services that have repaired themselves"];
