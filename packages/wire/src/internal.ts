@@ -6,6 +6,7 @@ export { fieldName, issueText, type SchemaResult } from "./api/schema.js";
 export { formatSetting, isSetting, parseSetting, type Setting } from "./api/setting.js";
 export * as shape from "./api/stored-shapes.js";
 export { type JoinerApp, parseJoinerApp, unableToLead } from "./api/upgrade.js";
+export { ANY, checkOptions, FLAG, type Known } from "./base/options.js";
 export { isDate, isNoRoom, NO_ROOM_CODES } from "./base/unknown.js";
 export { callerParts, isCaller, vouchedName } from "./callers/program-caller.js";
 export { reservedFor } from "./callers/reserved-caller.js";
