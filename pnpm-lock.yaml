@@ -184,9 +184,6 @@ catalogs:
     typescript:
       specifier: 6.0.3
       version: 6.0.3
-    typescript-api:
-      specifier: npm:typescript@6.0.3
-      version: 6.0.3
 
 importers:
 
@@ -1672,73 +1669,6 @@ importers:
       '@electric-sql/pglite':
         specifier: 'catalog:'
         version: 0.6.4
-      '@sealane/audit':
-        specifier: workspace:*
-        version: link:../../packages/audit
-      '@sealane/channel':
-        specifier: workspace:*
-        version: link:../../packages/channel
-      '@sealane/client':
-        specifier: workspace:*
-        version: link:../../packages/client
-      '@sealane/crypto':
-        specifier: workspace:*
-        version: link:../../packages/crypto
-      '@sealane/embedded':
-        specifier: workspace:*
-        version: link:../../packages/embedded
-      '@sealane/kv':
-        specifier: workspace:*
-        version: link:../../packages/kv
-      '@sealane/ledger':
-        specifier: workspace:*
-        version: link:../../packages/ledger
-      '@sealane/node':
-        specifier: workspace:*
-        version: link:../../packages/node
-      '@sealane/test-support':
-        specifier: workspace:*
-        version: link:../test-support
-      '@sealane/transport':
-        specifier: workspace:*
-        version: link:../../packages/transport
-      '@sealane/wire':
-        specifier: workspace:*
-        version: link:../../packages/wire
-      '@types/node':
-        specifier: 'catalog:'
-        version: 26.6.13
-      '@types/pg':
-        specifier: 'catalog:'
-        version: 8.23.1
-      pg:
-        specifier: 'catalog:'
-        version: 8.23.1
-      undici:
-        specifier: 'catalog:'
-        version: 8.14.1
-      vite:
-        specifier: 'catalog:'
-        version: 8.4.6(@types/node@26.6.13)(yaml@2.9.1)
-      vitest:
-        specifier: 'catalog:'
-        version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(vite@8.4.6(@types/node@26.6.13)(yaml@2.9.1))
-      zod:
-        specifier: 'catalog:'
-        version: 4.7.3
-
-  tools/releases:
-    dependencies:
-      commander:
-        specifier: 'catalog:'
-        version: 15.1.0
-      typescript-api:
-        specifier: catalog:typedoc
-        version: typescript@6.0.3
-    devDependencies:
-      '@electric-sql/pglite':
-        specifier: 'catalog:'
-        version: 0.6.4
       '@hono/node-server':
         specifier: 'catalog:'
         version: 2.2.0(hono@5.0.9)
@@ -1805,12 +1735,18 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
+      '@types/pg':
+        specifier: 'catalog:'
+        version: 8.23.1
       '@types/ws':
         specifier: 'catalog:'
         version: 8.18.2
       hono:
         specifier: 'catalog:'
         version: 5.0.9
+      pg:
+        specifier: 'catalog:'
+        version: 8.23.1
       typescript:
         specifier: 'catalog:'
         version: 7.1.2

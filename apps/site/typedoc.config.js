@@ -5,7 +5,7 @@ import { Comment, CommentTag } from "typedoc";
 const DEPRECATED_FILE = /\/src\/(.*\/)?deprecated(\/|\.ts$)/;
 const root = new URL("../../", import.meta.url);
 const readJson = (file) => JSON.parse(readFileSync(new URL(file, root), "utf8"));
-const ranks = readJson("tools/releases/ranks.json");
+const ranks = readJson("apps/site/ranks.json");
 const GROUPS = { Core: ranks.core, "Building blocks": ranks["building block"] };
 
 /** The source file behind what a program imports. */

@@ -51,7 +51,7 @@ test("the reference has no deprecated names, and has moved ones in their current
 });
 
 test("the reference lists the core first, then the building blocks, and nothing internal", () => {
-  const ranks = JSON.parse(readFileSync(join(folder, "../../tools/releases/ranks.json"), "utf8"));
+  const ranks = JSON.parse(readFileSync(join(folder, "ranks.json"), "utf8"));
   const page = readFileSync(join(folder, "reference/README.md"), "utf8");
   const [core, blocks] = page.split("## Building blocks").map((part) => part.match(/(?<=^- \[)[^\]]+/gm));
   expect(core).toEqual(ranks.core);

@@ -2,16 +2,18 @@
  * Makes an audit log with the library of a release: the tables of a real PostgreSQL, the node that
  * proves them, and a report. One person is erased, and the last event still waits in the
  * database. From 0.4.0 on, the log also has expired events, a hold, and a batch that has skipped
- * the id of that last event. From 0.5.0 on, the expiry leaves a pack.
+ * the id of that last event. From 0.5.0 on, the expiry leaves a pack. From 0.6.0 on, the
+ * hold of a person has one of a query beside it.
  */
 import { execFileSync } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import pg from "pg";
-import { hasEmbedded, type Programs, until, voting } from "./programs.js";
+import { hasEmbedded, hasLogs, type Programs, until, voting } from "./programs.js";
 import type { AuditLogReport } from "./report.js";
 
 /** The name of the log, and what it watches. */
 export const SHOP = { name: "shop", tables: { invoices: { person: "customer", omit: ["pin"] } } } as const;
+const LOGINS = "select number from sealane_audit.versions where what = 'login'";
 
 /** Writes the folder `audit` in the current directory. `PGDATABASE` names an empty database. */
 export async function makeAuditLog({ name, command, library }: Programs): Promise<AuditLogReport> {
@@ -50,6 +52,7 @@ export async function makeAuditLog({ name, command, library }: Programs): Promis
     await audit.erase("Kim");
     await slowWriter.query("begin; insert into invoices values (3, 'Grace', 100, '9012')");
     if (hasEmbedded(name)) await audit.hold("case-12", { person: "Zoë", kind: "customer" });
+    if (hasLogs(name)) await audit.hold("case-13", { select: LOGINS });
     await writeFile("audit/audit.html", audit.export());
     const checked = await audit.check();
     await audit.close();

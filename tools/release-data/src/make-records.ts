@@ -3,8 +3,7 @@
  * and values, a new ledger secret, a gathered entry, snapshots, an archive and a backup. At the end
  * all nodes are killed under load.
  */
-import { existsSync } from "node:fs";
-import { readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { fieldsOf } from "@sealane/wire";
 import { commit } from "./ask.js";
@@ -20,8 +19,6 @@ const listen = (number: number) => [
   "--api",
   `127.24.0.1:${28_000 + number}`,
 ];
-/** In the stored data, this stands for the folder that holds it. */
-export const ANYWHERE = "$DATA";
 const WRITERS = 8;
 const WRITES_BEFORE_KILL = 60;
 
@@ -110,17 +107,8 @@ export async function makeRecords({ name, command, library }: Programs): Promise
       ["ledger", "show", "records/archive", ...secrets],
     ];
     const printed = await Promise.all(commands.map(async (args) => ({ args, lines: await command.json(...args) })));
-    await moveArchive(".", process.cwd(), ANYWHERE);
     return { contents, headers: {}, receipts, confirmed, printed };
   } finally {
     await service.kill();
   }
-}
-
-/** From 0.4.0 on, a node notes the absolute path of its archive. This replaces its beginning. */
-export async function moveArchive(dataDir: string, from: string, to: string): Promise<void> {
-  const file = join(dataDir, "records/node2/archives.json");
-  if (!existsSync(file)) return;
-  const inJson = (path: string): string => JSON.stringify(path).slice(1, -1);
-  await writeFile(file, (await readFile(file, "utf8")).split(inJson(from)).join(inJson(to)));
 }

@@ -30,6 +30,11 @@ export function hasEvents(release: string): boolean {
   return hasEmbedded(release) && release !== "0.4.0";
 }
 
+/** Whether a release has named logs, ids, details, a folder's own backup, and holds of a query. */
+export function hasLogs(release: string): boolean {
+  return hasEvents(release) && release !== "0.5.0";
+}
+
 /** Today's types describe an earlier release too, as far as its programs still work. */
 export interface Library {
   readonly client: typeof import("@sealane/client");

@@ -17,6 +17,8 @@ export interface Report {
   readonly audit?: AuditLogReport;
   /** Only a release for which `hasEmbedded` holds has this one. */
   readonly embedded?: EmbeddedReport;
+  /** Only a release for which `hasLogs` holds has this one. */
+  readonly logs?: LogsReport;
 }
 
 export interface ServiceReport {
@@ -67,6 +69,13 @@ export interface EmbeddedReport {
   /** What `events` gave. Only a release for which `hasEvents` holds has any. */
   readonly events?: readonly unknown[];
   /** Their paths are relative to the folder `embedded`. */
+  readonly verdicts: readonly Verdict[];
+}
+
+export interface LogsReport {
+  /** What `events` gave for all logs. */
+  readonly events: readonly unknown[];
+  /** Their paths are relative to the folder `logs`. */
   readonly verdicts: readonly Verdict[];
 }
 

@@ -1,6 +1,6 @@
 /** The releases in this package, and the checks that all their services share. */
 
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,9 +12,8 @@ import type { ListenOptions } from "@sealane/node";
 import { freePorts } from "@sealane/node/testing";
 import { SEALANE } from "@sealane/test-support/programs";
 import { expect, onTestFinished } from "vitest";
-import { unpack } from "../src/archive.js";
+import { ANYWHERE, movePaths, unpack } from "../src/archive.js";
 import { contentAt, type Server } from "../src/ask.js";
-import { ANYWHERE, moveArchive } from "../src/make-records.js";
 import { Command, loadPrograms, PATIENCE_MS, type Programs } from "../src/programs.js";
 import type { Report, ServiceReport } from "../src/report.js";
 import { Service } from "../src/service.js";
@@ -22,7 +21,7 @@ import { Service } from "../src/service.js";
 const PACKAGE = fileURLToPath(new URL("..", import.meta.url));
 
 export const RELEASES = readdirSync(PACKAGE)
-  .filter((name) => /^\d+\.\d+\.\d+$/.test(name))
+  .filter((name) => existsSync(join(PACKAGE, name, "commit.txt")))
   .sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
 /** CI runs the programs of the last release, and the deep run those of the older ones. */
 export const LAST_RELEASE = RELEASES.at(-1) ?? "";
@@ -70,7 +69,7 @@ export async function programsOf(release: string, folder?: string): Promise<Prog
 export async function dataOf(release: string): Promise<{ readonly dir: string; readonly report: Report }> {
   const dir = await temporaryDir();
   await unpack(join(PACKAGE, release, "data.json.br"), dir);
-  await moveArchive(dir, ANYWHERE, dir);
+  await movePaths(dir, ANYWHERE, dir);
   return { dir, report: JSON.parse(await readFile(join(dir, "report.json"), "utf8")) };
 }
 
