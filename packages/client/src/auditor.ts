@@ -15,12 +15,13 @@ import {
   verifyIdentities,
 } from "@sealane/verify/parts";
 import { fieldsOf, formatTxId, type TxId } from "@sealane/wire";
+import { ANY } from "@sealane/wire/internal";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import { refusal } from "./evidence.js";
 import type { TrustOptions } from "./evidence-types.js";
 import type { CallRequest, Client } from "./interface.js";
-import { ANY, OF_TRUST, warnOfUnknown } from "./known-options.js";
+import { OF_A_CALL, OF_TRUST, refuseUnknown } from "./known-options.js";
 import { badAnswer, type Trust, trustOf } from "./past.js";
 import { txIdText } from "./requests.js";
 
@@ -66,8 +67,7 @@ export class Auditor {
 
   /** @throws {ClientError} `malformed` if `saved` is not what `save` returns. */
   constructor(client: Omit<Client, "call">, options: AuditorOptions = {}) {
-    if (typeof options !== "object") throw malformed("give the saved root as { saved }");
-    warnOfUnknown("Auditor", options, { saved: ANY, ...OF_TRUST });
+    refuseUnknown("Auditor", options, { saved: ANY, ...OF_TRUST });
     const { saved } = options;
     // An empty file must not start anew in silence.
     if (saved !== undefined && !isConsistencyReceipt(saved)) throw malformed("`saved` is not what `save` has returned");
@@ -89,7 +89,8 @@ export class Auditor {
    * write that was answered before this call. The first root is taken on trust.
    * @throws {ContradictionError} `forked`, `cut-off` or `after-end`. The kept root stays.
    */
-  check(options: CallOptions = {}): Promise<ConsistencyFacts> {
+  async check(options: CallOptions = {}): Promise<ConsistencyFacts> {
+    refuseUnknown("check", options, OF_A_CALL);
     const check = this.#lastCheck.then(() => asClientError(this.#check(options)));
     this.#lastCheck = check.catch(() => {}); // its caller gets the error
     return check;
@@ -101,10 +102,11 @@ export class Auditor {
    * @throws {ContradictionError} if the service signed the receipt, and the ledger lacks it.
    * @throws {ClientError} `bad-receipt` if the receipt is false.
    */
-  confirm(
+  async confirm(
     receipt: Uint8Array | string,
     options: ConfirmOptions = {},
   ): Promise<ConfirmedReceipt & { readonly consistency: string }> {
+    refuseUnknown("confirm", options, { claims: ANY, ...OF_A_CALL });
     return asClientError(this.#confirm(receipt, options));
   }
 
@@ -112,10 +114,11 @@ export class Auditor {
    * Gets the consistency receipt from a committed transaction to the newest one, or to `to`. It
    * checks the signature, and that the proof begins with the root in the transaction's receipt.
    */
-  consistency(
+  async consistency(
     txId: string,
     options: CallOptions & { readonly to?: string | undefined } = {},
   ): Promise<VerifiedConsistency> {
+    refuseUnknown("consistency", options, { to: ANY, ...OF_A_CALL });
     return asClientError(this.#consistency(txIdText(txId), options));
   }
 

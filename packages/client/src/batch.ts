@@ -1,13 +1,13 @@
 /** Makes the request of `putMany`. */
 import { fieldsOf } from "@sealane/wire";
 import { BATCH_RECORDS_MAX } from "@sealane/wire/api";
+import { ANY, type Known } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
 import type { PutManyOptions } from "./interface.js";
-import { ANY, FLAG, type Known, OF_A_CALL, refuseUnknown, warnOfUnknown, warnOnce } from "./known-options.js";
+import { refuseUnknown } from "./known-options.js";
 import { recordKey, txIdText, withQuery } from "./requests.js";
 import { isPromise, type Soon, type ValueWriter, when } from "./values.js";
 
-const OPTIONS: Known<PutManyOptions> = { if: ANY, atomic: FLAG, ...OF_A_CALL };
 const FIELDS: Known = { key: ANY, value: ANY, remove: [true], if: ANY };
 const FORMS = "a batch is a list of [key, value], { key, value, if } or { key, remove: true, if }";
 
@@ -25,9 +25,7 @@ export function batchOf(records: readonly unknown[], options: PutManyOptions, te
   if (records.length > BATCH_RECORDS_MAX)
     throw malformed(`a batch has at most ${BATCH_RECORDS_MAX} records, not ${records.length}`);
   const isPlain = !options.atomic && records.every(Array.isArray);
-  (isPlain ? warnOfUnknown : refuseUnknown)("putMany", options, OPTIONS);
-  if (options.if !== undefined && options.if !== "absent") throw malformed('a batch takes only `if: "absent"`');
-  const items = Array.from(records, (record) => itemOf(record, isPlain));
+  const items = Array.from(records, itemOf);
   const texts = items.map(({ key, value, isRemoval, condition }) => {
     const name = JSON.stringify(key);
     if (isRemoval) return `{"key":${name},"remove":true${condition}}`;
@@ -47,12 +45,9 @@ export function batchOf(records: readonly unknown[], options: PutManyOptions, te
     : Promise.all(texts.map(async (text) => text)).then(whole);
 }
 
-function itemOf(record: unknown, isPlain: boolean) {
+function itemOf(record: unknown) {
   if (Array.isArray(record)) {
-    // A warning would come too late for a condition, because the value would be replaced.
-    const { if: condition, remove } = fieldsOf(record[2]);
-    if (record.length > 2 && (!isPlain || (condition ?? remove) !== undefined)) throw malformed(FORMS);
-    if (record.length > 2) warnOnce(`putMany ignores what follows a key and its value, because ${FORMS}`);
+    if (record.length > 2) throw malformed(FORMS);
     return { key: recordKey(record[0]), value: record[1], isRemoval: false, condition: "" };
   }
   const { key, value, remove, if: given } = fieldsOf(record);

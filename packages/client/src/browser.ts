@@ -3,6 +3,7 @@ import { browserPlatform } from "./browser/platform.js";
 import { ServiceClient } from "./client.js";
 import { malformed } from "./errors.js";
 import type { ConnectOptions } from "./interface.js";
+import { checkConnect } from "./known-options.js";
 import { isGivenAsSetting } from "./origins.js";
 import type { RecordsClient } from "./records-client.js";
 
@@ -11,6 +12,7 @@ const NO_SETTINGS =
 
 export function connect(options: ConnectOptions | string | undefined): RecordsClient {
   if (isGivenAsSetting(options)) throw malformed(NO_SETTINGS);
+  checkConnect(options);
   return new ServiceClient(options, browserPlatform);
 }
 

@@ -1,5 +1,5 @@
 /** Builds the parts of a client from its options, and has what all its methods share. */
-import { fieldsOf, fromUtf8 } from "@sealane/wire";
+import { fromUtf8 } from "@sealane/wire";
 import { exactNumber, type NumberReader, parseJsonNumbers, plainNumber } from "@sealane/wire/api";
 import type { Reply } from "@sealane/wire/session";
 import type { CallOptions } from "./call-options.js";
@@ -11,7 +11,7 @@ import { malformed } from "./errors.js";
 import { Exchange } from "./exchange.js";
 import type { Book } from "./history.js";
 import type { ConnectOptions } from "./interface.js";
-import { warnOfConnect } from "./known-options.js";
+import { NO_NAMES } from "./known-options.js";
 import { originsOf } from "./origins.js";
 import { get } from "./requests.js";
 import { type ValueWriter, valueWriter } from "./values.js";
@@ -23,9 +23,6 @@ import { Writer } from "./writer.js";
 export const TIMEOUT_MS_DEFAULT = 30_000;
 /** The default time limit for one attempt. A node waits for a commit for a shorter time. */
 export const ATTEMPT_TIMEOUT_MS_DEFAULT = 15_000;
-
-const NO_NAMES =
-  "`as` needs an embedded ledger or `connect(setting)`. With `urls`, a service needs the credentials of a user";
 
 export class Calls {
   readonly exchange: Exchange;
@@ -40,10 +37,6 @@ export class Calls {
   /** @throws {ClientError} `malformed` when a URL or a timeout is invalid. */
   constructor(options: ConnectOptions, platform: Platform) {
     if (options.attested && !platform.attests) throw malformed("`attested` needs Node.js");
-    if (fieldsOf(options).as !== undefined) throw malformed(NO_NAMES);
-    if (options.headers && typeof options.headers !== "function")
-      throw malformed('"headers" must be a function that returns the headers');
-    warnOfConnect(platform.folder ? "open" : "connect", options);
     this.#clock = options.clock ?? platform.clock ?? systemClock;
     const random = options.random ?? systemRandom;
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);

@@ -19,7 +19,7 @@ import {
   type RecordAnswer,
   type TxStatus,
 } from "@sealane/wire/api";
-import { parseAppendAnswer, parseEventsPage } from "@sealane/wire/internal";
+import { ANY, parseAppendAnswer, parseEventsPage } from "@sealane/wire/internal";
 import type { Reply } from "@sealane/wire/session";
 import { fromHead, hasBody, json } from "./answers.js";
 import type { CallOptions } from "./call-options.js";
@@ -42,7 +42,16 @@ import type {
   ReceiptOptions,
   RemoveOptions,
 } from "./interface.js";
-import { warnOfUnknown } from "./known-options.js";
+import {
+  OF_A_CALL,
+  OF_A_RANGE,
+  OF_CALL,
+  OF_GET,
+  OF_LIST,
+  OF_PROOF,
+  OF_RECEIPT,
+  refuseUnknown,
+} from "./known-options.js";
 import { type Log, logOf } from "./log.js";
 import { keysIn, requireWithin, warnOfEmptyPrefix } from "./prefix.js";
 import { putRecord, putRecords, removeRecord } from "./record-writes.js";
@@ -71,7 +80,7 @@ export class ServiceClient implements RecordsClient {
   }
 
   async call(endpoint: string, request: CallRequest = {}): Promise<unknown> {
-    warnOfUnknown("call", request);
+    refuseUnknown("call", request, OF_CALL);
     const asked = requestTo(endpoint, request);
     const readAny = this.#calls.values((value) => value);
     const question = { read: (reply: Reply) => (hasBody(reply) ? readAny(reply) : fromHead(asked, reply)), ...asked };
@@ -171,7 +180,7 @@ export class ServiceClient implements RecordsClient {
   }
 
   async get(key: string, options: GetOptions = {}): Promise<RecordAnswer> {
-    warnOfUnknown("get", options);
+    refuseUnknown("get", options, OF_GET);
     const path = recordPath(key) + (options.consistency === "serializable" ? "?consistency=serializable" : "");
     return this.#calls.get(path, this.#calls.values(parseRecordAnswer), options);
   }
@@ -181,7 +190,7 @@ export class ServiceClient implements RecordsClient {
   }
 
   async *list(options: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
-    warnOfUnknown("list", options);
+    refuseUnknown("list", options, OF_LIST);
     warnOfEmptyPrefix("list", options);
     const { prefix, after, order } = options;
     for (let next = after; ;) {
@@ -196,17 +205,17 @@ export class ServiceClient implements RecordsClient {
   }
 
   async status(txId: string, options: CallOptions = {}): Promise<TxStatus> {
-    warnOfUnknown("status", options);
+    refuseUnknown("status", options, OF_A_CALL);
     return this.#calls.writer.status(txId, this.#calls.deadline(options));
   }
 
   async waitForCommit(txId: string, options: CallOptions = {}): Promise<void> {
-    warnOfUnknown("waitForCommit", options);
+    refuseUnknown("waitForCommit", options, OF_A_CALL);
     await this.#calls.writer.waitForCommit(txId, this.#calls.deadline(options));
   }
 
   async receipt(txId: string, options: ReceiptOptions = {}): Promise<VerifiedReceipt> {
-    warnOfUnknown("receipt", options);
+    refuseUnknown("receipt", options, OF_RECEIPT);
     const { form = "json", serviceCertificate = this.serviceCertificate } = options;
     if (serviceCertificate === undefined) throw malformed("a receipt needs the option `serviceCertificate`");
     const path = withQuery(`/tx/${txIdText(txId)}/receipt`, { form });
@@ -215,12 +224,12 @@ export class ServiceClient implements RecordsClient {
   }
 
   async proof(subject: Subject, options: ProofRequest = {}): Promise<VerifiedProof> {
-    warnOfUnknown("proof", options);
+    refuseUnknown("proof", options, OF_PROOF);
     return (await loadEvidence()).getProof(this, subject, options);
   }
 
   history(key: string, options: RangeOptions = {}): AsyncGenerator<RecordChange, void, undefined> {
-    warnOfUnknown("history", options);
+    refuseUnknown("history", options, OF_A_RANGE);
     return pages(
       `${recordPath(key)}/history`,
       options,
@@ -230,7 +239,7 @@ export class ServiceClient implements RecordsClient {
   }
 
   changes(options: ChangesOptions = {}): AsyncGenerator<RecordsChange, void, undefined> {
-    warnOfUnknown("changes", options);
+    refuseUnknown("changes", options, { prefix: ANY, ...OF_A_RANGE });
     warnOfEmptyPrefix("changes", options);
     const { prefix = "" } = options;
     const path = withQuery("/changes", { prefix });
@@ -246,19 +255,19 @@ export class ServiceClient implements RecordsClient {
   }
 
   entries(options: RangeOptions = {}): AsyncGenerator<HistoricalEntry, void, undefined> {
-    warnOfUnknown("entries", options);
+    refuseUnknown("entries", options, OF_A_RANGE);
     return pages("/tx", options, this.#calls.book(json(parseEntriesPage), options), ({ entries }) => entries);
   }
 
   async entry(txId: string, options: CallOptions = {}): Promise<HistoricalEntry> {
-    warnOfUnknown("entry", options);
+    refuseUnknown("entry", options, OF_A_CALL);
     const entry = await this.#calls.get(`/tx/${txIdText(txId)}/entry`, json(parseHistoricalEntry), options);
     if (entry.txId === txId) return entry;
     throw new ClientError("bad-answer", `a node sent the entry of ${entry.txId}, not of ${txId}`, { retryable: false });
   }
 
   async state(options: CallOptions = {}): Promise<NodeState> {
-    warnOfUnknown("state", options);
+    refuseUnknown("state", options, OF_A_CALL);
     // Otherwise a node takes this for an earlier client, which refuses what is newer.
     const headers = { accept: "application/json; channel=3; gap=1" };
     return this.#calls.exchange.ask(
@@ -268,17 +277,17 @@ export class ServiceClient implements RecordsClient {
   }
 
   async network(options: CallOptions = {}): Promise<NetworkState> {
-    warnOfUnknown("network", options);
+    refuseUnknown("network", options, OF_A_CALL);
     return this.#calls.get("/node/network", json(parseNetworkState), options);
   }
 
   async governance(options: CallOptions = {}): Promise<GovernanceState> {
-    warnOfUnknown("governance", options);
+    refuseUnknown("governance", options, OF_A_CALL);
     return this.#calls.get("/governance", json(parseGovernanceState), options);
   }
 
   async ballot(ballot: Ballot, options: CallOptions = {}): Promise<BallotAnswer> {
-    warnOfUnknown("ballot", options);
+    refuseUnknown("ballot", options, OF_A_CALL);
     const question = write("POST", "/governance/ballots", jsonText(ballot), json(parseBallotAnswer));
     return this.#calls.writes.run({ question, records: [], mayGather: false }, this.#calls.deadline(options));
   }

@@ -2,11 +2,12 @@
 import type { Schema } from "@sealane/wire/api";
 import { malformed } from "./errors.js";
 import type { ApplicationClient, ConnectOptions, ProvingClient } from "./interface.js";
+import { checkConnect } from "./known-options.js";
 import { NodeClient } from "./node/node-client.js";
 import { nodePlatform } from "./node/platform.js";
 import { isGivenAsSetting } from "./origins.js";
 import type { RecordsClient } from "./records-client.js";
-import { connectOptionsOf, type SettingOptions, settingIn } from "./setting/options.js";
+import { checkSettingOptions, connectOptionsOf, type SettingOptions, settingIn } from "./setting/options.js";
 import { SettingClient } from "./setting/setting-client.js";
 
 /** Only a program's own `RecordsClient` may lack `log` and `noteErasure`. */
@@ -76,12 +77,15 @@ export function connect<App>(setting: string | undefined, options?: SettingOptio
  * const { balance, txId } = await api.call("POST /transfers", { body: { from, to, amount } });
  */
 export function connect<App>(options: ConnectOptions): ApplicationClient<App>;
-export function connect(given: ConnectOptions | string | undefined, options: SettingOptions = {}): ProvingClient {
+export function connect(given: ConnectOptions | string | undefined, options?: SettingOptions): ProvingClient {
   if (!isGivenAsSetting(given)) {
-    if (given.urls === undefined)
+    if (options !== undefined) throw malformed("with `urls`, `connect` takes all its options in one object");
+    if (!("setting" in given)) checkConnect(given);
+    if (given.urls === undefined || "setting" in given)
       throw malformed("write `connect(setting)`, or `connect({ urls, serviceCertificate })`");
     return new NodeClient(given, nodePlatform(given));
   }
+  checkSettingOptions(options);
   const setting = settingIn(given);
-  return new SettingClient(setting, connectOptionsOf(setting, options));
+  return new SettingClient(setting, connectOptionsOf(setting, options ?? {}));
 }

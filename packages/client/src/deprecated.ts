@@ -4,6 +4,7 @@ import { browserPlatform } from "./browser/platform.js";
 import type { Fetch, FetchAnswer, FetchInit } from "./carriers/platform.js";
 import { ServiceClient } from "./client.js";
 import type { Client, ConnectOptions } from "./interface.js";
+import { checkConnect } from "./known-options.js";
 
 /** @deprecated The client chooses its pauses. Limit a call with `timeoutMs`. */
 export const BACKOFF_MS_MIN = 50;
@@ -26,7 +27,9 @@ interface TextAnswer {
 }
 
 /** @deprecated Use `connect({ urls, serviceCertificate })`, which needs no `fetch`. */
-export function createClient({ fetch, isFatal, follow = false, ...options }: ClientOptions): Client {
+export function createClient(given: ClientOptions): Client {
+  const { fetch, isFatal, follow = false, ...options } = given;
+  checkConnect(options);
   const whole: Fetch = async (url, init) => wholeAnswer(await fetch(url, init));
   const distrust = (error: unknown) =>
     isFatal?.(error)

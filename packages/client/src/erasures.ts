@@ -1,6 +1,7 @@
 /** The notices behind `noteErasure` (docs/spec/proofs.md §5.12). */
 import { fieldsOf } from "@sealane/wire";
 import {
+  ANY,
   ERASURE_TAG,
   type Erasure,
   erasureIn,
@@ -10,8 +11,9 @@ import {
   NOTICE_DIGESTS_MAX,
 } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
-import { ANY, OF_A_CALL, refuseUnknown, warnOnce } from "./known-options.js";
+import { OF_A_CALL, refuseUnknown } from "./known-options.js";
 import type { AppendOptions, Erasing } from "./records-client.js";
+import { warnOnce } from "./warn-once.js";
 
 const DIGEST = /^[0-9a-f]{64}$/;
 

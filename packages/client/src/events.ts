@@ -1,20 +1,24 @@
 /** The queries behind `append` and `events`. */
 import { fieldsOf, parseTxId } from "@sealane/wire";
 import {
+  ANY,
   EVENTS_PAGE_MAX,
   erasureOf,
+  FLAG,
   isDate,
+  type Known,
   type parseAppendAnswer,
   type parseEventsPage,
 } from "@sealane/wire/internal";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";
-import { ANY, FLAG, type Known, OF_A_CALL, refuseUnknown, warnOnce } from "./known-options.js";
+import { OF_A_CALL, refuseUnknown } from "./known-options.js";
 import { requireWithin, spellingAdvice, warnOfEmptyPrefix } from "./prefix.js";
 import type { AppendedEvent, AppendOptions, EventsOptions } from "./records-client.js";
 import { withQuery } from "./requests.js";
 import { throwIfAborted } from "./waits.js";
+import { warnOnce } from "./warn-once.js";
 
 /** A loop without a limit often ends early, so its first page is small. */
 const FIRST_PAGE_EVENTS = 100;

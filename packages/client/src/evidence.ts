@@ -7,7 +7,7 @@ import { type Invalid, verify } from "@sealane/verify";
 import { bundleText, USERS_MAP } from "@sealane/verify/parts";
 import { formatTxId, migrationOf, utf8 } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
-import { isDate, reservedFor } from "@sealane/wire/internal";
+import { reservedFor } from "@sealane/wire/internal";
 import { answerOfKind } from "./endpoint-kind.js";
 import { ClientError, malformed } from "./errors.js";
 import type { ProofRequest, ReceiptChecks, Subject, VerifiedProof, VerifiedReceipt } from "./evidence-types.js";
@@ -45,7 +45,6 @@ export async function checkReceipt(txId: string, receipt: Uint8Array, checks: Re
 
 /** @throws {ClientError} `bad-receipt` when the proof is false, or answers another query. */
 export async function getProof(client: Client, subject: Subject, request: ProofRequest): Promise<VerifiedProof> {
-  if (typeof request !== "object" || isDate(request)) throw malformed("give the moment as { at }");
   const { at, record, callers, signal, timeoutMs, as } = request;
   const trust = trustOf(client, request);
   const query = { at: at === undefined ? undefined : momentText(at) };

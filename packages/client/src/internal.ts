@@ -3,10 +3,10 @@
 export { connect } from "./connect.js";
 export { malformed } from "./errors.js";
 export { type Lent, queryUntil } from "./follow/pool.js";
-export { warned, warnOnce } from "./known-options.js";
 export { headersFor } from "./naming.js";
 export { realClock } from "./node/real-clock.js";
 export { unfinished } from "./open-writes.js";
 export { spellingAdvice } from "./prefix.js";
 export { jsonText, valueGuard } from "./requests.js";
 export { type ResolvedSetting, resolveSetting } from "./setting/resolve.js";
+export { warned, warnOnce } from "./warn-once.js";

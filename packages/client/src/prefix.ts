@@ -3,7 +3,7 @@
  * who gets the answer as it is. So no error here names a key or a prefix that was not asked for.
  */
 import { malformed } from "./errors.js";
-import { warnOnce } from "./known-options.js";
+import { warnOnce } from "./warn-once.js";
 
 type Prefixed = { readonly prefix?: string | undefined };
 

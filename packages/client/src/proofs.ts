@@ -25,6 +25,7 @@ import {
 } from "@sealane/verify/parts";
 import { errorCode, fieldsOf, WireError } from "@sealane/wire";
 import { type KeyHistoryPage, parseKeyHistoryPage, writeJson } from "@sealane/wire/api";
+import { ANY, FLAG } from "@sealane/wire/internal";
 import { Auditor } from "./auditor.js";
 import { type CallOptions, callOptionsOf } from "./call-options.js";
 import { systemClock } from "./clock.js";
@@ -35,7 +36,7 @@ import { getProof, refusal } from "./evidence.js";
 import type { At, Subject, TrustOptions, VerifiedProof } from "./evidence-types.js";
 import { type Book, pages, type RangeOptions, type RecordChange } from "./history.js";
 import type { Client } from "./interface.js";
-import { ANY, FLAG, OF_A_CALL, OF_TRUST, warnOfUnknown } from "./known-options.js";
+import { OF_A_CALL, OF_A_RANGE, OF_PROOF, OF_TRUST, refuseUnknown } from "./known-options.js";
 import { type PageQuestion, refuseOtherLogs, requireAsked } from "./page-subject.js";
 import {
   askPast,
@@ -120,7 +121,7 @@ export class Proofs {
   readonly #trust: Trust;
 
   constructor(client: Omit<Client, "call">, options: ProofsOptions = {}) {
-    warnOfUnknown("Proofs", options, OF_TRUST);
+    refuseUnknown("Proofs", options, OF_TRUST);
     this.#client = client as Client; // a typed client has `call` too, with narrower types
     this.#trust = trustOf(client, options);
   }
@@ -129,18 +130,18 @@ export class Proofs {
    * Returns the last change of a key at a time or a transaction, without a proof.
    * @returns undefined if the key had no change until then.
    */
-  async at(subject: Subject, at: At, { onMigration, ...options }: AtOptions = {}): Promise<TimedChange | undefined> {
-    warnOfUnknown("at", options, { onMigration: ANY, ...OF_A_CALL });
+  async at(subject: Subject, at: At, options: AtOptions = {}): Promise<TimedChange | undefined> {
+    refuseUnknown("at", options, { onMigration: ANY, ...OF_A_CALL });
     const query = { at: momentText(at), ...marksOf(subject) };
     const asking = askPast(this.#client, historyPath(subject), { ...callOptionsOf(options), query });
     const { change, before } = fieldsOf(await answerOfKind("history", asking, this.#client, subject, options));
-    if (typeof before === "string") onMigration?.(before);
+    if (typeof before === "string") options.onMigration?.(before);
     return change === null ? undefined : readPage({ changes: [change], from: 1, to: 1, next: null }).changes[0];
   }
 
   /** Like `history` of a client, but each change has its time. */
   history(subject: Subject, options: RangeOptions = {}): AsyncGenerator<TimedChange, void, undefined> {
-    warnOfUnknown("history", options);
+    refuseUnknown("history", options, OF_A_RANGE);
     const call = callOptionsOf(options);
     const query = { times: "true", ...marksOf(subject) };
     const page: Book<KeyHistoryPage>["page"] = async (path, headers) => {
@@ -155,8 +156,8 @@ export class Proofs {
   }
 
   /** @deprecated Use `proof` of the client. */
-  proof(subject: Subject, options: CallOptions & { readonly at?: At | undefined } = {}): Promise<VerifiedProof> {
-    warnOfUnknown("proof", options);
+  async proof(subject: Subject, options: CallOptions & { readonly at?: At | undefined } = {}): Promise<VerifiedProof> {
+    refuseUnknown("proof", options, OF_PROOF);
     return getProof(this.#client, subject, { ...options, ...this.#trust });
   }
 
@@ -168,7 +169,7 @@ export class Proofs {
    * const until = await proofs.endOfPeriod();
    */
   async endOfPeriod(options: CallOptions & { readonly until?: Date | undefined } = {}): Promise<Date> {
-    warnOfUnknown("endOfPeriod", options, { until: ANY, ...OF_A_CALL });
+    refuseUnknown("endOfPeriod", options, { until: ANY, ...OF_A_CALL });
     return endOfPeriod(this.#client, this.#trust, options, systemClock);
   }
 
@@ -177,9 +178,9 @@ export class Proofs {
    * @example
    * for await (const { page, facts } of proofs.pages({ since, until })) save(page);
    */
-  async *pages({ since, until, ...options }: ExportOptions): AsyncGenerator<ExportPage, void> {
-    warnOfUnknown("pages", options, { since: ANY, until: ANY, prefix: ANY, endpoint: ANY, record: FLAG, ...OF_A_CALL });
-    yield* this.#checked(new ExportCheck(this.#trust), periodOf(since, until), options);
+  async *pages(options: ExportOptions): AsyncGenerator<ExportPage, void> {
+    refuseUnknown("pages", options, { since: ANY, until: ANY, prefix: ANY, endpoint: ANY, record: FLAG, ...OF_A_CALL });
+    yield* this.#checked(new ExportCheck(this.#trust), periodOf(options.since, options.until), options);
   }
 
   /**
@@ -188,9 +189,9 @@ export class Proofs {
    * @example
    * for await (const { page } of proofs.state({ at: new Date("2025-12-31T23:59:59.999Z") })) save(page);
    */
-  async *state({ at, ...options }: StateOptions): AsyncGenerator<ExportPage<StateFacts>, void> {
-    warnOfUnknown("state", options, { at: ANY, prefix: ANY, endpoint: ANY, ...OF_A_CALL });
-    yield* this.#checked(new StateCheck(this.#trust), { at: textOf({ time: timeOf(at) }) }, options);
+  async *state(options: StateOptions): AsyncGenerator<ExportPage<StateFacts>, void> {
+    refuseUnknown("state", options, { at: ANY, prefix: ANY, endpoint: ANY, ...OF_A_CALL });
+    yield* this.#checked(new StateCheck(this.#trust), { at: textOf({ time: timeOf(options.at) }) }, options);
   }
 
   /**
@@ -199,7 +200,7 @@ export class Proofs {
    * users under `/node/maps`.
    */
   async *callers(options: Omit<ExportOptions, "since" | "prefix" | "endpoint">): AsyncGenerator<ExportPage, void> {
-    warnOfUnknown("callers", options, { until: ANY, record: FLAG, ...OF_A_CALL });
+    refuseUnknown("callers", options, { until: ANY, record: FLAG, ...OF_A_CALL });
     const { until, record } = options;
     const endpoint = mapPath(USERS_MAP, "changes?prefix64", new Uint8Array());
     const asked = { ...callOptionsOf(options), record, endpoint };
@@ -243,12 +244,10 @@ export class Proofs {
    * @example
    * const verdict = await proofs.verify(await readFile("audit.html"));
    */
-  async verify(
-    file: Uint8Array | string,
-    { asked, level, acceptedRecoveries, witnesses, isKnownViewer, ...options }: ConfirmOptions & Demands = {},
-  ): Promise<Verdict<ProofKind>> {
+  async verify(file: Uint8Array | string, given: ConfirmOptions & Demands = {}): Promise<Verdict<ProofKind>> {
     const known = { asked: ANY, level: ANY, acceptedRecoveries: ANY, witnesses: ANY, isKnownViewer: ANY };
-    warnOfUnknown("verify", options, { ...known, endpoint: ANY, ...OF_A_CALL });
+    refuseUnknown("verify", given, { ...known, endpoint: ANY, ...OF_A_CALL });
+    const { asked, level, acceptedRecoveries, witnesses, isKnownViewer, ...options } = given;
     const kinds = ["proof", "audit-file", "state-file"] as const;
     const demands = { kinds, asked, level, acceptedRecoveries, witnesses, isKnownViewer, now: Date.now() };
     const part = await anchoredPart(file).catch(unlessRefusal);
@@ -285,8 +284,10 @@ export class Proofs {
   async confirm<Facts>(
     proof: Uint8Array | string,
     check: (options: ProofOptions) => Promise<Facts>,
-    { endpoint, ...options }: ConfirmOptions = {},
+    given: ConfirmOptions = {},
   ): Promise<Facts> {
+    refuseUnknown("confirm", given, { endpoint: ANY, ...OF_A_CALL });
+    const { endpoint, ...options } = given;
     const identities = writeJson(await this.#client.call("GET /node/identities", options));
     const trust = { ...this.#trust, identities };
     let consistency: string | undefined;

@@ -1,12 +1,13 @@
 /** The calls that change records. Each one can rebuild a lost answer from the ledger. */
 import { parseTxId } from "@sealane/wire";
 import { type BatchAnswer, parseJsonNumbers, parseRemoveAnswer } from "@sealane/wire/api";
+import { ANY, FLAG } from "@sealane/wire/internal";
 import { json, parsePutAnswer, readBatch, withCommitStatus } from "./answers.js";
 import { type Batch, batchOf } from "./batch.js";
 import { batchAnswerOf } from "./batch-answer.js";
 import { type Calls, mayGather } from "./calls.js";
 import type { Client, PutAnswer, PutManyOptions, PutManyResult, PutOptions, RemoveOptions } from "./interface.js";
-import { warnOfUnknown } from "./known-options.js";
+import { OF_A_CALL, refuseUnknown } from "./known-options.js";
 import type { BatchRecord } from "./records-client.js";
 import { conditionOf, recordKey, recordPath, write } from "./requests.js";
 import { when } from "./values.js";
@@ -20,7 +21,7 @@ export async function putRecord(
   value: unknown,
   options: PutOptions,
 ): Promise<PutAnswer> {
-  warnOfUnknown("put", options);
+  refuseUnknown("put", options, { if: ANY, commit: ["committed", "async"], ...OF_A_CALL });
   const deadline = calls.deadline(options);
   const query = [...(options.commit === "async" ? ["commit=async"] : []), ...conditionOf(options.if)].join("&");
   const path = recordPath(recordKey(key)) + (query === "" ? "" : `?${query}`);
@@ -46,6 +47,7 @@ export async function putRecords(
   records: readonly BatchRecord[],
   options: PutManyOptions,
 ): Promise<readonly PutManyResult[]> {
+  refuseUnknown("putMany", options, { if: ["absent"], atomic: FLAG, ...OF_A_CALL });
   const deadline = calls.deadline(options);
   const writeOf = ({ path, body, keys, isPlain }: Batch): Write<BatchAnswer> => {
     const rebuild = (txId: string): Promise<BatchAnswer> => {
@@ -68,7 +70,7 @@ export async function removeRecord(
   key: string,
   options: RemoveOptions,
 ): Promise<boolean> {
-  warnOfUnknown("remove", options);
+  refuseUnknown("remove", options, { if: ANY, ...OF_A_CALL });
   const path = [recordPath(key), ...conditionOf(options.if)].join("?");
   const deadline = calls.deadline(options);
   const lost = async (txId: string, status: WriteStatus, wasRepeated?: boolean) => {

@@ -8,7 +8,7 @@ import type { Headers, Reply } from "@sealane/wire/session";
 import type { Request } from "./carriers/carrier.js";
 import { malformed } from "./errors.js";
 import type { CallRequest } from "./interface.js";
-import { warnOnce } from "./known-options.js";
+import { warnOnce } from "./warn-once.js";
 
 /** A request, and how to read its answer. */
 export interface Asked<T> extends Request {

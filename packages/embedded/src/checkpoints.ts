@@ -70,11 +70,11 @@ export class Checkpoints {
 
   /** Checks the options. @throws {TypeError}, {WitnessError} `bad-policy`. */
   static async begin(home: Home, options: CheckpointOptions): Promise<Checkpoints> {
-    const { timestamp = [], policy, origin: _, everyMs = EVERY_MS_DEFAULT, onError: __, ...others } = options;
+    const { timestamp = [], policy, everyMs = EVERY_MS_DEFAULT } = options;
     const authorities = [timestamp].flat();
     const urls = authorities.map((each) => `${fieldsOf(each).url ?? each}`);
     const isUrl = (url: string): boolean => URL.canParse(url) && /^https?:/.test(url);
-    if (Object.keys(others).length > 0 || (urls.length === 0 && policy === undefined) || !urls.every(isUrl))
+    if ((urls.length === 0 && policy === undefined) || !urls.every(isUrl))
       throw new TypeError('"checkpoints" needs "timestamp" with an http or https address, or a "policy"');
     if (!(everyMs >= 1 && everyMs <= TIMER_MS_MAX)) throw new TypeError(`"everyMs" must be 1 to ${TIMER_MS_MAX}`);
     if (authorities.some((each) => typeof each !== "string")) await checkAuthorities(authorities);

@@ -7,7 +7,7 @@ import type { App, NodeEvent } from "@sealane/node";
 import type { FileStore } from "@sealane/operate/store";
 import { fieldsOf } from "@sealane/wire";
 import type { Schema } from "@sealane/wire/api";
-import { isSetting } from "@sealane/wire/internal";
+import { ANY, checkOptions, FLAG, isSetting, type Known } from "@sealane/wire/internal";
 import type { CheckpointOptions } from "./checkpoints.js";
 import { checkedClock } from "./clocks.js";
 import { listener } from "./listener.js";
@@ -92,7 +92,18 @@ type WithBackup = {
   }>;
 };
 
-const NAMES = "app as schema checkpoints clock cacheBytes observer numbers timeoutMs headers gather".split(" ");
+const OF_TEMPORARY: Known<TemporaryOptions> = {
+  ...{ app: ANY, as: ANY, schema: ANY, checkpoints: ANY, clock: ANY, cacheBytes: ANY, observer: ANY },
+  ...{ numbers: ["exact"], timeoutMs: ANY, headers: ANY, gather: FLAG },
+};
+const OF_OPEN: Known<OpenOptions> = { ...OF_TEMPORARY, create: FLAG, visit: FLAG, backup: ANY };
+const OF_CHECKPOINTS: Known<CheckpointOptions> = {
+  timestamp: ANY,
+  policy: ANY,
+  origin: ANY,
+  everyMs: ANY,
+  onError: ANY,
+};
 
 /**
  * Opens the ledger in a folder. If the folder has no ledger, this creates one. Several processes of
@@ -118,9 +129,9 @@ export async function open(
   folder: string | URL,
   options: OpenOptions = {},
 ): Promise<Embedded<ProvingClient> & WithBackup> {
-  const start = checked("open", options, [...NAMES, "create", "visit", "backup"]);
+  const start = checked("open", options, OF_OPEN);
   if (folder === ":memory:")
-    process.emitWarning('open makes a folder with the name ":memory:". For a test, use `openTemporary`', "Sealane");
+    throw new TypeError('a ledger needs a folder, and cannot be in ":memory:". For a test, use `openTemporary()`');
   return start(pathOf(folder, "open needs the path of a folder"), false);
 }
 
@@ -163,7 +174,7 @@ export function openTemporary<Input, Output>(
 export function openTemporary(options?: TemporaryOptions): Promise<Embedded<WithLogs>>;
 export async function openTemporary(options: TemporaryOptions = {}): Promise<Embedded<ProvingClient>> {
   if (typeof options !== "object") throw new TypeError("openTemporary takes no folder, only options");
-  const start = checked("openTemporary", options, NAMES);
+  const start = checked("openTemporary", options, OF_TEMPORARY);
   const folder = await makeTemporary();
   return start(folder, true).catch(async (cause: unknown) => {
     await removeTemporary(folder).catch(() => {}); // The first error says why.
@@ -172,9 +183,9 @@ export async function openTemporary(options: TemporaryOptions = {}): Promise<Emb
 }
 
 /** @returns a function that opens a folder with these options. @throws {TypeError} */
-function checked(name: string, options: OpenOptions, names: readonly string[]) {
-  const unknown = Object.keys(options).find((option) => !names.includes(option));
-  if (unknown !== undefined) throw new TypeError(`${name} has no option "${unknown}". It has ${names.join(", ")}`);
+function checked(name: string, options: OpenOptions, known: Known) {
+  checkOptions(name, options, known);
+  checkOptions('"checkpoints"', options.checkpoints, OF_CHECKPOINTS);
   const {
     app,
     as,
@@ -194,11 +205,11 @@ function checked(name: string, options: OpenOptions, names: readonly string[]) {
     app?.routes.every(({ segments: [first] }) => first !== "records" && first !== "events")
   )
     throw new TypeError('"schema" checks records, and this "app" has none. Give its endpoints a schema as `body`');
-  if (typeof create !== "boolean") throw new TypeError('"create" must be true or false');
   if (headers && typeof headers !== "function") throw new TypeError('"headers" must be a function that returns them');
   const named = as === undefined ? undefined : headersFor(as);
   const settings = { ...rest, urls: [], headers: named ? () => ({ ...headers?.(), ...named }) : headers };
   const time = { given: { clock, observer }, clock: clock === undefined ? undefined : checkedClock(clock) };
+  if (observer !== undefined && typeof observer !== "function") throw new TypeError('"observer" must be a function');
   const heard = observer && listener("observer", observer);
   // An unset variable would otherwise mean that there is no backup, and nobody would know.
   if ("backup" in options && backup === undefined)

@@ -2,7 +2,7 @@ import { Auditor, connect, Proofs } from "@sealane/client";
 import { expect, test } from "vitest";
 import { all, temporary, warnings } from "./support.js";
 
-test("the new calls refuse an option or a value that they do not know", async () => {
+test("the calls of a log refuse an option or a value that they do not know", async () => {
   const ledger = await temporary();
   const calls = {
     append: [(options) => ledger.append(1, options), { caller: "ada" }, { prefix: [] }, { prefix: "a/b/c/d/e/" }],
@@ -43,7 +43,7 @@ test("the new calls refuse an option or a value that they do not know", async ()
   expect(await all(ledger.list())).toEqual([]);
 });
 
-test("the released calls warn once of an option that they ignore, and of no other", async () => {
+test("every call refuses an option that it does not have, and does nothing", async () => {
   const heard = warnings();
   const ledger = await temporary();
   const { txId } = await ledger.put("a", 1, { if: "absent", commit: "committed", as: "ada" });
@@ -67,18 +67,19 @@ test("the released calls warn once of an option that they ignore, and of no othe
   for (const name of ["status", "waitForCommit", "receipt", "entry"]) firsts[name] = [txId];
   for (const name of ["list", "changes", "entries", "state", "network", "governance"]) firsts[name] = [];
   for (const [name, given] of Object.entries(firsts)) {
-    for (const _ of [1, 2]) {
+    const call = async () => {
       const result = ledger[name](...given, { limit: "secret" });
       await (result.next ? all(result) : result);
-    }
-    expect(heard.splice(0)).toEqual([expect.stringMatching(`^${name} has no option "limit"\\. It has (?!.*secret)`)]);
+    };
+    const message = expect.stringMatching(`^${name} has no option "limit"\\. It has (?!.*secret)`);
+    await expect(call()).rejects.toMatchObject({ code: "malformed", message });
   }
-  await ledger.put("a", 2, { commit: "asnyc" });
-  await ledger.putMany([["a", 3, "more"]]);
+  await expect(ledger.put("a", 2, { commit: "asnyc" })).rejects.toThrow('"commit" of put');
+  await expect(ledger.putMany([["a", 3, "more"]])).rejects.toMatchObject({ code: "malformed" });
   await expect(ledger.putMany([["a", 4, { if: txId }]])).rejects.toMatchObject({ code: "malformed" });
   expect(() => connect({ urls: ["https://127.0.0.1:1"], headers: {} })).toThrow("must be a function");
-  connect({ urls: ["https://127.0.0.1:1"], timeout: 5 }).close();
-  expect(heard).toEqual(
-    ['"commit" of put', "putMany ignores", '"timeout"'].map((text) => expect.stringContaining(text)),
-  );
+  expect(() => connect({ urls: ["https://127.0.0.1:1"], timeout: 5 })).toThrow('no option "timeout"');
+  await expect(new Auditor(ledger).check({ at: 1 })).rejects.toThrow('no option "at"');
+  await expect(temporary({ checkpoints: { timestamps: [] } })).rejects.toThrow('no option "timestamps"');
+  expect((await ledger.get("a")).value).toBe(1);
 });

@@ -1,4 +1,5 @@
 /** Puts the console together: the link to a service, the answers, and the server of the page. */
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { csvFile } from "./csv.js";
 import { callEndpoint, listEndpoints } from "./endpoints.js";
 import { listEvents } from "./events.js";
@@ -14,6 +15,11 @@ import { type Address, type Handlers, type RunningConsole, serve } from "./serve
 
 export interface ConsoleOptions extends LinkOptions, SafeguardOptions, Address {}
 
+const OPTIONS: Known<ConsoleOptions> = {
+  ...{ urls: ANY, ledger: ANY, credentials: ANY, users: ANY, signPass: ANY, explain: ANY, onWarning: ANY },
+  ...{ attested: ANY, clientCertificate: ANY, timeoutMs: ANY, backup: ANY, checkpoints: ANY, port: ANY, secret: ANY },
+};
+
 /**
  * Serves the console on 127.0.0.1. Anyone who has its address acts with the given credentials.
  * @throws {ConsoleError} for a wrong port or secret, and `ClientError` if no node accepts the
@@ -22,6 +28,8 @@ export interface ConsoleOptions extends LinkOptions, SafeguardOptions, Address {
  * const { url, stop } = await startConsole({ urls, credentials: () => ({ serviceCertificate }) });
  */
 export async function startConsole(options: ConsoleOptions): Promise<RunningConsole> {
+  checkOptions("startConsole", options, OPTIONS);
+  checkOptions('"checkpoints"', options.checkpoints, { log: ANY, policy: ANY });
   const safeguards = await openSafeguards(options);
   const link = await Link.open(options);
   const health = new HealthCheck(link);

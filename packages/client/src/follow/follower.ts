@@ -8,11 +8,13 @@
  */
 import { ContradictionError, isConsistencyReceipt, type ReceiptCrypto } from "@sealane/verify/parts";
 import { backoffMs, fieldsOf, parseTxId } from "@sealane/wire";
+import { ANY, FLAG, type Known } from "@sealane/wire/internal";
 import { Auditor } from "../auditor.js";
 import { type Clock, systemClock, systemRandom } from "../clock.js";
 import { ClientError, malformed } from "../errors.js";
 import { txIdAfter } from "../history.js";
 import type { Client } from "../interface.js";
+import { OF_TRUST } from "../known-options.js";
 import { Chance, Waits } from "../waits.js";
 import { type FollowedTransaction, Source, type SourcePage } from "./source.js";
 import { DeliveryError, type Target, type Within } from "./target.js";
@@ -54,6 +56,11 @@ export interface FollowOptions {
   /** For tests. */
   readonly clock?: Clock | undefined;
 }
+
+export const OF_A_FOLLOWER: Known<FollowOptions> = {
+  ...{ endpoint: ANY, prefix: ANY, from: ANY, after: ANY, watch: FLAG, signal: ANY, timeoutMs: ANY },
+  ...{ retryForMs: ANY, onRetry: ANY, clock: ANY, ...OF_TRUST },
+};
 
 /** Any client, also one that knows the types of an application. */
 export type AnyClient = Omit<Client, "call">;

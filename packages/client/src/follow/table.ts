@@ -7,8 +7,10 @@
  */
 import { fieldsOf, parseTxId } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
+import { ANY } from "@sealane/wire/internal";
 import { malformed } from "../errors.js";
-import { type AnyClient, Follower, type FollowOptions } from "./follower.js";
+import { refuseUnknown } from "../known-options.js";
+import { type AnyClient, Follower, type FollowOptions, OF_A_FOLLOWER } from "./follower.js";
 import { queryUntil } from "./pool.js";
 import type { FollowedTransaction } from "./source.js";
 import { DeliveryError, reasonOf, type Target, type Within } from "./target.js";
@@ -45,6 +47,7 @@ export interface TableOptions extends FollowOptions {
  * await followToTable(client, { serviceCertificate, database: new pg.Pool(), table: "changes", signal });
  */
 export async function followToTable(client: AnyClient, options: TableOptions): Promise<void> {
+  refuseUnknown("followToTable", options, { database: ANY, table: ANY, ...OF_A_FOLLOWER });
   const follower = new Follower(client, options);
   await follower.run(new Table(options, follower.within));
 }

@@ -5,9 +5,11 @@
 import { createHash, createHmac } from "node:crypto";
 import { fromBase64 } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
+import { ANY } from "@sealane/wire/internal";
 import { malformed } from "../errors.js";
+import { refuseUnknown } from "../known-options.js";
 import { type CursorStore, cursorFile, type StoppableStore } from "./cursor-file.js";
-import { type AnyClient, Follower, type FollowOptions } from "./follower.js";
+import { type AnyClient, Follower, type FollowOptions, OF_A_FOLLOWER } from "./follower.js";
 import type { FollowedTransaction } from "./source.js";
 import { DeliveryError, reasonOf, type Target, type Within } from "./target.js";
 
@@ -37,6 +39,7 @@ export interface WebhookOptions extends FollowOptions {
  * await followToWebhook(client, { serviceCertificate, url, secret, cursor: "webhook.cursor", signal });
  */
 export async function followToWebhook(client: AnyClient, options: WebhookOptions): Promise<void> {
+  refuseUnknown("followToWebhook", options, { url: ANY, secret: ANY, cursor: ANY, ...OF_A_FOLLOWER });
   const follower = new Follower(client, options);
   const webhook = new Webhook(options, follower.within);
   await follower.run(webhook);

@@ -7,9 +7,10 @@ import { type FileContent, type LogSource, parsePolicy, verify } from "@sealane/
 import { type ChosenTimestamps, chooseTimestamps } from "@sealane/verify/internal";
 import { addWitnesses, lastSeqnoOf, readNote, type WitnessPolicy } from "@sealane/verify/parts";
 import { errorMessage } from "@sealane/wire";
+import { ANY } from "@sealane/wire/internal";
 import { ClientError, malformed } from "../errors.js";
 import { refusal } from "../evidence.js";
-import { ANY, refuseUnknown } from "../known-options.js";
+import { refuseUnknown } from "../known-options.js";
 import type { Trust } from "../past.js";
 import { throwIfAborted } from "../waits.js";
 import { coveringNote, untilStamped } from "./covering-note.js";

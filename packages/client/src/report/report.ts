@@ -7,7 +7,7 @@ import { type CallOptions, callOptionsOf } from "../call-options.js";
 import { malformed } from "../errors.js";
 import { requirePeriod, textsIn } from "../events.js";
 import type { Client } from "../interface.js";
-import { ANY, FLAG, type Known, OF_A_CALL, OF_TRUST, refuseUnknown } from "../known-options.js";
+import { OF_REPORT, refuseUnknown } from "../known-options.js";
 import { realClock } from "../node/real-clock.js";
 import { trustOf } from "../past.js";
 import { endOfPeriod } from "../period-end.js";
@@ -23,10 +23,6 @@ import { servedAnchoring } from "./served-log.js";
 const TEXT_CHARS_MAX = 200;
 const NO_CALLERS =
   'a report with a prefix has no roles, because "callers" would show all users. `proof` with "callers" shows one';
-const OPTIONS: Known<ReportOptions> = {
-  ...{ from: ANY, to: ANY, prefix: ANY, title: ANY, issuer: ANY, timeZone: ANY, record: FLAG, callers: FLAG },
-  ...{ details: ANY, endpoint: ANY, checkpoints: ANY, onPage: ANY, ...OF_TRUST, ...OF_A_CALL },
-};
 
 /** @param ownLog - Finds the log that the ledger publishes itself. @throws {ClientError} */
 export async function makeReport(
@@ -34,7 +30,7 @@ export async function makeReport(
   options: ReportOptions,
   ownLog: (client: Client, call: CallOptions) => Promise<Anchoring | undefined> = servedAnchoring,
 ): Promise<ReportStream> {
-  refuseUnknown("report", options, OPTIONS);
+  refuseUnknown("report", options, OF_REPORT);
   const { from: since = new Date(0), to, prefix, title, issuer, timeZone, endpoint, checkpoints, signal } = options;
   requirePeriod(since, to);
   textsIn({ prefix, title, issuer, endpoint });

@@ -6,8 +6,8 @@ import type { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect, createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
 import type { Clock } from "../clock.js";
-import { warnOnce } from "../known-options.js";
 import { CONNECT_TIMEOUT_MS, targetOf } from "../node/dial.js";
+import { warnOnce } from "../warn-once.js";
 import { serviceIn } from "./chain.js";
 
 /** A node shows at most four. */

@@ -1,10 +1,10 @@
 /** Reads the two arguments of `connect(setting, options)`. No error quotes either of them. */
 import { fieldsOf, WireError } from "@sealane/wire";
-import { parseSetting, type Setting } from "@sealane/wire/internal";
+import { ANY, FLAG, type Known, parseSetting, type Setting } from "@sealane/wire/internal";
 import type { NamedCaller } from "../call-options.js";
 import { malformed } from "../errors.js";
 import type { ConnectOptions } from "../interface.js";
-import { ANY, FLAG, type Known, refuseUnknown } from "../known-options.js";
+import { refuseUnknown } from "../known-options.js";
 import { headersFor } from "../naming.js";
 import { headersOf } from "../requests.js";
 
@@ -46,12 +46,16 @@ export function settingIn(text: unknown): Setting {
   }
 }
 
-/** @returns the same client in the options of every client. @throws {ClientError} `malformed`. */
-export function connectOptionsOf({ key, addresses }: Setting, given: SettingOptions): ConnectOptions {
+/** @throws {ClientError} `malformed`. */
+export function checkSettingOptions(given: SettingOptions | undefined): void {
   for (const [name, reason] of Object.entries(REFUSED)) {
     if (fieldsOf(given)[name] !== undefined) throw malformed(`the option "${name}" ${reason}`);
   }
   refuseUnknown("connect", given, OPTIONS);
+}
+
+/** @returns the same client in the options of every client. @throws {ClientError} `malformed`. */
+export function connectOptionsOf({ key, addresses }: Setting, given: SettingOptions): ConnectOptions {
   const { as, headers, follow = true, ...others } = given;
   // The option of `open` with this name is a function.
   if (typeof others.clock === "function") throw malformed(`the option "clock" ${OF_A_FOLDER}`);

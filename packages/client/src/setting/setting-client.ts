@@ -7,6 +7,7 @@ import type { Clock } from "../clock.js";
 import { ClientError, type Distrust, malformed } from "../errors.js";
 import type { ProofRequest, Subject, TrustOptions, VerifiedProof, VerifiedReceipt } from "../evidence-types.js";
 import type { ConnectOptions, ReceiptOptions } from "../interface.js";
+import { OF_PROOF, OF_RECEIPT, OF_REPORT, refuseUnknown } from "../known-options.js";
 import { headersFor } from "../naming.js";
 import { connections } from "../node/connections.js";
 import { distrust, refusalIn } from "../node/distrust.js";
@@ -70,11 +71,13 @@ export class SettingClient extends NodeClient {
     return { txId, isCurrent, error };
   }
 
-  override receipt(txId: string, options?: ReceiptOptions): Promise<VerifiedReceipt> {
+  override async receipt(txId: string, options?: ReceiptOptions): Promise<VerifiedReceipt> {
+    refuseUnknown("receipt", options, OF_RECEIPT);
     return this.#withCertificate(() => super.receipt(txId, options), options);
   }
 
-  override proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof> {
+  override async proof(subject: Subject, options?: ProofRequest): Promise<VerifiedProof> {
+    refuseUnknown("proof", options, OF_PROOF);
     const prove = (asked?: ProofRequest) => super.proof(subject, asked);
     return this.#withCertificate(async () => {
       const [{ anchoredProof }, { servedLog }] = await Promise.all([
@@ -87,7 +90,8 @@ export class SettingClient extends NodeClient {
     }, options);
   }
 
-  override report(options?: ReportOptions): Promise<ReportStream> {
+  override async report(options?: ReportOptions): Promise<ReportStream> {
+    refuseUnknown("report", options, OF_REPORT);
     return this.#withCertificate(() => super.report(options), options);
   }
 
