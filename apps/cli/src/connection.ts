@@ -66,7 +66,6 @@ export async function withConnection<T>(
     attested: options.demand,
     clientCertificate,
     headers: () => headers,
-    numbers: "exact",
   } as const;
   const askPrimary: Service["askPrimary"] = (address, ask) => {
     const timeoutMs = Math.min(options.timeout, PRIMARY_TIMEOUT_MS);

@@ -17,7 +17,7 @@ export async function withFolder<T>(
   const own = () => import("@sealane/embedded");
   const { open } = await (file === undefined ? own() : importLike(file, "embedded", own));
   const headers = await headersOf(flags);
-  const options = { visit: true, numbers: "exact", timeoutMs, headers: () => headers } as const;
+  const options = { visit: true, timeoutMs, headers: () => headers } as const;
   const app = file === undefined ? undefined : await readApp(file);
   const ledger = await open(folder, { ...options, app, as: id === undefined ? undefined : { id, roles } }).catch(
     (cause: unknown) => {

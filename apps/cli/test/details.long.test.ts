@@ -193,15 +193,16 @@ test("a notice from a copy of the folder is refused where the file covers its ti
   expect((await judge(file.replace(partsOf(file).texts[0], borrowed))).result).toBe("refused");
 });
 
-test("a row never gets into the ledger, and misplaced details are named", async () => {
-  const { db, ledger, heard, judge, clock } = await story();
+test("a row never gets into the ledger, and misplaced details are refused", async () => {
+  const { db, ledger, judge, clock } = await story();
   const [log, made] = [ledger.log("other"), conceal({ name: "Ada" })];
   for (const value of [{ ...made }, { details: made.row }, { note: JSON.stringify(made) }])
     await expect(log.append(value)).rejects.toMatchObject({ code: "malformed" });
   await expect(ledger.put("row", made.row)).rejects.toMatchObject({ code: "malformed" });
   expect(() => conceal("x".repeat(2 ** 23))).toThrow("characters");
-  await log.append({ data: { details: made.details } });
-  await expect.poll(() => heard).toEqual([expect.stringContaining("no report will show its details")]);
+  await expect(log.append({ data: { details: made.details } })).rejects.toThrow("where no report finds it");
+  // Another process does not know that this is a digest.
+  await log.append({ data: { details: { hmacSha256: "0".repeat(64) } } });
   clock.nowMs += DAY_MS;
   for (const details of [db.details, undefined]) {
     const file = await db.report(log, { details, to: new Date(clock.nowMs - 60_000) });

@@ -52,7 +52,7 @@ async function program(ledgerWith, check) {
   await step("aborted", () => acme.append(did("no"), { signal: AbortSignal.abort() }));
 
   await step("id", () => acme.append(did("sent"), { id: "a", as: "ada" }));
-  await step("id again", () => acme.append(did("sent"), { id: "a", as: "grace" }));
+  await step("id again", () => acme.append(did("sent"), { id: "a", as: "ada" }));
   await step("id with another value", () => acme.append(did("other"), { id: "a" }));
   await step("id in another log", () => other.append(did("sent"), { id: "a" }));
   await step("unawaited", () =>
@@ -170,6 +170,7 @@ test("a folder, a served folder and three nodes behave the same", { timeout: 600
   // The comparison is worth something only if the program has done its work.
   expect(folder).toMatchObject({
     "events Zoë": { result: [{ key: "acme/0000000002", caller: "Zoë", isProgramsWord: true }] },
+    "id with another value": { result: { error: { code: "conflict" } } },
     "id again": { result: { key: "acme/0000000006", unchanged: true } },
     gathered: { result: { isGathered: true } },
     "change an event": { result: { error: { type: "ClientError" } } },

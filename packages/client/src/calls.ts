@@ -1,6 +1,6 @@
 /** Builds the parts of a client from its options, and has what all its methods share. */
 import { fromUtf8 } from "@sealane/wire";
-import { exactNumber, type NumberReader, parseJsonNumbers, plainNumber } from "@sealane/wire/api";
+import { exactNumber, parseJsonNumbers } from "@sealane/wire/api";
 import type { Reply } from "@sealane/wire/session";
 import type { CallOptions } from "./call-options.js";
 import { FetchCarrier } from "./carriers/fetch-carrier.js";
@@ -31,7 +31,6 @@ export class Calls {
   readonly textOf: ValueWriter;
   readonly #clock: Clock;
   readonly #timeoutMs: number;
-  readonly readNumber: NumberReader;
   readonly #naming: Platform["folder" | "setting"];
 
   /** @throws {ClientError} `malformed` when a URL or a timeout is invalid. */
@@ -40,7 +39,6 @@ export class Calls {
     this.#clock = options.clock ?? platform.clock ?? systemClock;
     const random = options.random ?? systemRandom;
     this.#timeoutMs = duration(options.timeoutMs ?? TIMEOUT_MS_DEFAULT);
-    this.readNumber = options.numbers === "exact" ? exactNumber : plainNumber;
     this.textOf = valueWriter(options.schema);
     this.#naming = platform.folder ?? platform.setting;
     const origins = platform.folder ? [platform.folder.path] : originsOf(options.urls, platform.pageOrigin);
@@ -75,7 +73,7 @@ export class Calls {
 
   /** Reads an answer that holds the values of users. */
   values<T>(parse: (value: unknown) => T): (reply: Reply) => T {
-    return ({ body }) => parse(parseJsonNumbers(fromUtf8(body), this.readNumber));
+    return ({ body }) => parse(parseJsonNumbers(fromUtf8(body), exactNumber));
   }
 
   /** How to get the pages of a history. */

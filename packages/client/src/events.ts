@@ -6,6 +6,7 @@ import {
   erasureOf,
   FLAG,
   isDate,
+  otherEventText,
   type Known,
   type parseAppendAnswer,
   type parseEventsPage,
@@ -43,20 +44,16 @@ export function appendParts(options: AppendOptions): { readonly path: string; re
     warnOnce(
       'append has got an empty "prefix", which stands for the log without a name. If you mean that, leave it out',
     );
+  // An unset variable would turn each repeat into a second event.
   if ("id" in options && id === undefined)
-    warnOnce(
-      'append has got an undefined "id", so a repeated call makes a second event. If you mean that, leave it out',
-    );
+    throw malformed('append has got an undefined "id". For an event without an id, leave the option out');
   const members = JSON.stringify({ tags: tags.length === 0 ? undefined : tags, id }).slice(1, -1);
   return { path: withQuery("/events", { prefix }), members: members && `,${members}` };
 }
 
 export function appendResult({ key, txId, unchanged, hasOtherValue }: ReturnType<typeof parseAppendAnswer>) {
-  // A value may have a new salt each time. But the id of an invoice is no id of an event.
-  if (hasOtherValue)
-    warnOnce(
-      'append has not stored a value, because an event with another value has its "id". Give each event its own',
-    );
+  // A node of release 0.6.0 answers so, and does not refuse.
+  if (hasOtherValue) throw new ClientError("conflict", `${otherEventText(key)}.`, { retryable: false, status: 409 });
   return unchanged ? { key, txId, unchanged } : { key, txId };
 }
 

@@ -54,11 +54,7 @@ export interface ConnectOptions {
    * call has returned. To act for several users, give each call its own `headers`.
    */
   readonly headers?: (() => Headers) | undefined;
-  /**
-   * The client rounds no number that it reads. One that has more digits than a `number` keeps
-   * becomes a `bigint` if it is whole, and otherwise a `Decimal`. With `exact`, so does every whole
-   * number beyond 2^53, and a double that was written with 17 digits. Use it for 64-bit ids.
-   */
+  /** @deprecated It changes nothing, because the client always reads numbers exactly. */
   readonly numbers?: "exact" | undefined;
   /**
    * Sends writes that wait at the same time as one request, which becomes one entry. That is
@@ -282,7 +278,7 @@ export interface Client {
    * @param key - 1 to 256 characters, such as `ada@example.org` or `orders/2024/17`.
    * @param value - A JSON value, at most 1 MiB as text and with about 131,000 values and names. It
    * may hold a `bigint` or a `Decimal`.
-   * @throws {ClientError} `malformed` for what JSON cannot keep, such as a `Set` or `NaN`.
+   * @throws {ClientError} `malformed` for what JSON cannot keep, such as a `Set`, a `Buffer` or `NaN`.
    */
   put(key: string, value: unknown, options?: PutOptions): Promise<PutAnswer>;
   /**

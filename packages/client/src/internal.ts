@@ -9,4 +9,4 @@ export { unfinished } from "./open-writes.js";
 export { spellingAdvice } from "./prefix.js";
 export { jsonText, valueGuard } from "./requests.js";
 export { type ResolvedSetting, resolveSetting } from "./setting/resolve.js";
-export { warned, warnOnce } from "./warn-once.js";
+export { warned } from "./warn-once.js";

@@ -1,6 +1,6 @@
 /** The calls that change records. Each one can rebuild a lost answer from the ledger. */
 import { parseTxId } from "@sealane/wire";
-import { type BatchAnswer, parseJsonNumbers, parseRemoveAnswer } from "@sealane/wire/api";
+import { type BatchAnswer, exactNumber, parseJsonNumbers, parseRemoveAnswer } from "@sealane/wire/api";
 import { ANY, FLAG } from "@sealane/wire/internal";
 import { json, parsePutAnswer, readBatch, withCommitStatus } from "./answers.js";
 import { type Batch, batchOf } from "./batch.js";
@@ -32,7 +32,7 @@ export async function putRecord(
     rebuild: async (txId, status, wasRepeated) => {
       const written = { txId, status, created: options.if === "absent" };
       if (!wasRepeated) return written;
-      const sent = parseJsonNumbers(text, calls.readNumber);
+      const sent = parseJsonNumbers(text, exactNumber);
       const { results } = await batchAnswerOf(client, txId, [[key, sent]], calls.restOf(deadline));
       if (results[0]?.result !== "unchanged") return written;
       return { txId: results[0].txId, status, created: false, unchanged: true };
@@ -51,7 +51,7 @@ export async function putRecords(
   const deadline = calls.deadline(options);
   const writeOf = ({ path, body, keys, isPlain }: Batch): Write<BatchAnswer> => {
     const rebuild = (txId: string): Promise<BatchAnswer> => {
-      const sent = parseJsonNumbers(body, calls.readNumber) as { records: [string, unknown][] }; // it is our own text
+      const sent = parseJsonNumbers(body, exactNumber) as { records: [string, unknown][] }; // it is our own text
       return batchAnswerOf(client, txId, sent.records, calls.restOf(deadline));
     };
     const question = write("POST", path, body, (reply) => readBatch(keys.length, reply));

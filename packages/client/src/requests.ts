@@ -8,7 +8,6 @@ import type { Headers, Reply } from "@sealane/wire/session";
 import type { Request } from "./carriers/carrier.js";
 import { malformed } from "./errors.js";
 import type { CallRequest } from "./interface.js";
-import { warnOnce } from "./warn-once.js";
 
 /** A request, and how to read its answer. */
 export interface Asked<T> extends Request {
@@ -17,8 +16,6 @@ export interface Asked<T> extends Request {
 }
 
 const NO_HEADERS: Headers = {};
-const BUFFER =
-  'a Buffer is stored as its JSON, {"type":"Buffer","data":[…]}, and returns as that. Store its `toString("base64")`';
 const NO_BODY = new Uint8Array();
 /** `fetch` would ask for another path: it resolves dot segments, and reads `\` as `/`. */
 const LEADS_ELSEWHERE = /^[^?]*(?:\\|\/(?:\.|%2e){1,2}(?:[/?]|$))|#/i;
@@ -122,7 +119,6 @@ export function jsonText(value: unknown): string {
   let text: string;
   try {
     text = writeJson(value);
-    if (text.includes('{"type":"Buffer","data":[')) warnOnce(BUFFER);
   } catch (cause) {
     throw malformed(cause instanceof WireError ? cause.message : "the value cannot be written as JSON", cause);
   }

@@ -107,7 +107,7 @@ test("long numbers are written and read with all their digits", async () => {
   const client = connect({ urls, fetch: script.fetch });
   await client.put("Zoë/1", value);
   expect(script.seen).toMatchObject([{ url: `${urls}/records/Zo%C3%AB%2F1`, body: `{"value":${json}}` }]);
-  expect((await client.get("Zoë/1")).value).toStrictEqual([value[0], value[1], 1.7e18, 0.1]);
+  expect((await client.get("Zoë/1")).value).toStrictEqual(value);
   expect((await connect({ urls, fetch: script.fetch, numbers: "exact" }).get("Zoë/1")).value).toStrictEqual(value);
 });
 

@@ -1,6 +1,6 @@
 /** Keeps the details of an event out of the ledger (docs/personal-data.md). */
 import { createHmac, randomBytes } from "node:crypto";
-import { jsonText, malformed, valueGuard, warnOnce } from "@sealane/client/internal";
+import { jsonText, malformed, valueGuard } from "@sealane/client/internal";
 import { fieldsOf } from "@sealane/wire";
 import { DETAILS_CHARS_MAX, erasureIn } from "@sealane/wire/internal";
 
@@ -42,7 +42,7 @@ export function conceal(value: unknown): {
   return { row: { digest, salt, text }, details: { hmacSha256: digest } };
 }
 
-/** @throws {ClientError} `malformed` if a value for the ledger has a row. */
+/** @throws {ClientError} `malformed` if a value for the ledger has a row, or a lost digest. */
 function checkValue(json: string): void {
   const found = (json.match(/[0-9a-f]{64}/g) ?? []).map((hex) => recent.get(hex));
   if (found.includes("salt"))
@@ -50,7 +50,7 @@ function checkValue(json: string): void {
   if (!found.includes("digest") || erasureIn(json) !== undefined) return;
   const { hmacSha256, ...others } = fieldsOf(fieldsOf(JSON.parse(json)).details);
   if (typeof hmacSha256 !== "string" || Object.keys(others).length > 0)
-    warnOnce(
-      "a value has a digest from `conceal`, but no report will show its details. Give the event `details` unchanged, as its own member of that name",
+    throw malformed(
+      "this value has a digest from `conceal` where no report finds it. Give the event `details` unchanged, as its own member of that name",
     );
 }

@@ -2,7 +2,7 @@ import { defineApp } from "@sealane/node/app";
 import { SeededRandom } from "@sealane/sim";
 import { fromUtf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
-import { all, newFolder, opened, seeds, temporary, warnings } from "./support.js";
+import { all, newFolder, opened, seeds, temporary } from "./support.js";
 
 const PREFIXES = ["", "shop-1/", "shop-10/", "shop-1/eu/", `${"𝒜".repeat(245)}/`];
 const CALLERS = ["ada", "ada@example.org", "null", "𝒜".repeat(256)];
@@ -146,31 +146,35 @@ test("an application without the endpoints of records says why it cannot append"
 });
 
 test.each([false, true])("an id gives the first event, also after ten years (gather: %s)", async (gather) => {
-  const [folder, heard] = [await newFolder(), warnings()];
+  const folder = await newFolder();
   let now = START;
   const early = await opened(folder, { gather, clock: () => now });
   const calls = [
     ["a", 1],
     ["b", 2],
-    ["a", 3],
+    ["a", 1],
     ["c", 4],
     ["b", 5],
+    ["b", 2],
   ];
-  const [a, b, ...rest] = await Promise.all(calls.map(([id, value]) => early.append(value, { id, prefix: "x/" })));
+  const [a, b, ...rest] = await Promise.all(
+    calls.map(([id, value]) => early.append(value, { id, prefix: "x/" }).catch((error) => error)),
+  );
   expect(rest).toEqual([
     { ...a, unchanged: true },
     { key: keyOf(3, "x/"), txId: expect.any(String) },
+    expect.objectContaining({ code: "conflict", message: expect.stringContaining(b.key) }),
     { ...b, unchanged: true },
   ]);
-  expect(heard).toEqual([expect.stringContaining("another value")]);
   await early.close();
 
   now += 10 * 366 * 86_400_000;
   const late = await opened(folder, { gather, clock: () => now });
-  expect(await late.append("other", { id: "a", prefix: "x/", as: "bob", tags: ["t"] })).toEqual({
-    ...a,
-    unchanged: true,
-  });
+  expect(await late.append(1, { id: "a", prefix: "x/" })).toEqual({ ...a, unchanged: true });
+  for (const [value, more] of [["other"], [1, { as: "bob" }], [1, { tags: ["t"] }]])
+    await expect(late.append(value, { id: "a", prefix: "x/", ...more })).rejects.toMatchObject({ code: "conflict" });
+  const request = { query: { prefix: "x/" }, body: { value: "other", id: "a" } };
+  await expect(late.call("POST /events", request)).rejects.toMatchObject({ code: "conflict", status: 409 });
   for (const prefix of ["y/", "x/eu/"]) expect((await late.append(6, { id: "a", prefix })).key).toBe(keyOf(1, prefix));
   expect((await all(late.events())).map(({ value }) => value)).toEqual([1, 2, 4, 6, 6]);
   expect(await all(late.events({ tag: "t" }))).toEqual([]);
@@ -235,22 +239,38 @@ test("the handle of a log takes any name, and reaches no other log", async () =>
     await expect(attempt(), `${attempt}`).rejects.toMatchObject({ code: "malformed" });
 });
 
-test("what is probably a mistake gets a warning", async () => {
+test("a value that would return changed is refused by each call that writes", async () => {
   const ledger = await temporary();
-  await ledger.log("Müller & Co").append(1);
-  const heard = warnings();
-  await all(ledger.log("new tenant").events());
-  await all(ledger.events({ prefix: ledger.log("Müller & Co").prefix, tag: "none" }));
-  expect(heard).toEqual([]);
-  await all(ledger.events({ prefix: "Müller & Co/" }));
-  await ledger.append(1, { prefix: undefined });
-  await ledger.append(1, { id: undefined });
-  await ledger.append({ file: Buffer.from("hi") });
-  expect(heard).toEqual(
-    ['had the prefix "Müller & Co/"', 'empty "prefix"', 'undefined "id"', "a Buffer"].map((text) =>
-      expect.stringContaining(text),
-    ),
-  );
+  class Money {
+    #cents = 900;
+    get cents() {
+      return this.#cents;
+    }
+  }
+  for (const value of [{ total: new Money() }, { file: Buffer.from("hi") }]) {
+    for (const write of [
+      () => ledger.append(value),
+      () => ledger.put("a", value),
+      () => ledger.putMany([["a", value]]),
+      () => ledger.call("PUT /records/a", { body: { value } }),
+    ])
+      await expect(write()).rejects.toMatchObject({ code: "malformed" });
+  }
+  await expect(ledger.append(1, { id: undefined })).rejects.toThrow("leave the option out");
+  expect(await all(ledger.list())).toEqual([]);
+});
+
+test("long numbers return exactly, and with their type", async () => {
+  const ledger = await temporary();
+  const value = [1234567890123456800n, 2n ** 53n, -(10n ** 18n), 2 ** 60, 1e20, 2 ** 53 - 1];
+  const { key } = await ledger.append(value);
+  expect((await ledger.get(key)).value).toStrictEqual(value);
+  expect((await all(ledger.events()))[0].value).toStrictEqual(value);
+  expect((await all(ledger.history(key)))[0].value).toStrictEqual(value);
+});
+
+test("a ledger is never in memory", async () => {
+  await expect(opened(":memory:")).rejects.toThrow("openTemporary");
 });
 
 test("`ada` also finds her changes of a map", async () => {

@@ -1,5 +1,6 @@
 /** JSON with exactly one text for each value: without white space, and with sorted keys. */
 import { Decimal } from "@sealane/wire/api";
+import { numberText } from "@sealane/wire/internal";
 import { KvError } from "./errors.js";
 import { JSON_DEPTH_MAX } from "./limits.js";
 
@@ -16,7 +17,10 @@ export function canonicalJson(value: unknown): string {
   return write(value, 0, false);
 }
 
-/** Like `canonicalJson`, but it also writes a `bigint`, a `Decimal`, and the sign of -0. */
+/**
+ * Like `canonicalJson`, but it also writes a `bigint`, a `Decimal`, and the sign of -0. A `number`
+ * beyond 2^53 gets an exponent, so that it does not return as a `bigint`.
+ */
 export function canonicalExactJson(value: unknown): string {
   return write(value, 0, true);
 }
@@ -25,8 +29,7 @@ function write(value: unknown, depth: number, isExact: boolean): string {
   if (depth > JSON_DEPTH_MAX) throw new KvError("malformed", `JSON may nest at most ${JSON_DEPTH_MAX} deep`);
   if (typeof value === "string") return NEEDS_ESCAPE.test(value) ? JSON.stringify(value) : `"${value}"`;
   if (value === null || typeof value === "boolean") return String(value);
-  if (typeof value === "number" && Number.isFinite(value))
-    return isExact && Object.is(value, -0) ? "-0" : String(value);
+  if (typeof value === "number" && Number.isFinite(value)) return isExact ? numberText(value) : String(value);
   if (Array.isArray(value)) return writeArray(value, depth, isExact);
   if (typeof value === "object" && isPlain(value)) return writeObject(value, depth, isExact);
   if (typeof value === "bigint" || value instanceof Decimal) {
@@ -40,6 +43,8 @@ function write(value: unknown, depth: number, isExact: boolean): string {
 // strangers choose how long it is.
 
 function writeArray(items: readonly unknown[], depth: number, isExact: boolean): string {
+  if (Object.keys(items).length > items.length)
+    throw new KvError("malformed", "JSON cannot represent an array with named members. Copy it with `[...array]`");
   let text = "";
   for (const item of items) text += `${text === "" ? "[" : ","}${write(item, depth + 1, isExact)}`;
   return text === "" ? "[]" : `${text}]`;

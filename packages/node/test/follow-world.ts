@@ -13,7 +13,7 @@ export const SECRET = `whsec_${Buffer.alloc(32, "s").toString("base64")}`;
 
 export function clientOf({ node }: WatchedNode, headers: Readonly<Record<string, string>> = {}) {
   const { apiUrl, serviceCertificate = "" } = node;
-  const client = connect({ urls: [apiUrl], serviceCertificate, numbers: "exact", headers: () => headers });
+  const client = connect({ urls: [apiUrl], serviceCertificate, headers: () => headers });
   onTestFinished(() => client.close());
   return { client, serviceCertificate };
 }

@@ -181,7 +181,6 @@ export class Link {
         clientCertificate: this.#options.clientCertificate,
         headers: () => this.#proofs(),
         timeoutMs: this.#options.timeoutMs,
-        numbers: "exact",
       });
     this.#clients.set(name, client);
     return client;

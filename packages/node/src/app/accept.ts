@@ -117,7 +117,8 @@ function storableNumbers(state: Reader): NumberReader {
     if (takesAny) return exactNumber(text);
     const plain = plainNumber(text);
     if (typeof plain !== "number") assertTakesAnyData(state, "numbers with more digits than a double keeps");
-    return plain;
+    const exact = exactNumber(text);
+    return typeof exact === "bigint" ? exact : plain;
   };
 }
 

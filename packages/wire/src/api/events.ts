@@ -19,6 +19,7 @@ const AppendAnswer = knownFields({
   status: oneOf("committed", "pending"),
   /** The log had the id already, and this is the first event with it. */
   unchanged: optional(oneOf(true)),
+  /** Only a node of release 0.6.0 sends this, in place of `conflict`. */
   hasOtherValue: optional(oneOf(true)),
 });
 
@@ -48,6 +49,12 @@ const EventsPage = knownFields({
   /** The restores within this page. Each happened after the first `index` events. */
   restores: optional(list(knownFields({ txId: TxIdText, from: Time, to: Time, index: integer(0) }), EVENTS_PAGE_MAX)),
 });
+
+/** Why an append with a known id is refused. @param key - That of the first event. */
+export function otherEventText(key: string): string {
+  const advice = "Give each event an id of its own, and repeat an append with the same value, caller and tags";
+  return `The event ${JSON.stringify(key)} has this id, and is another event, so nothing was stored. ${advice}`;
+}
 
 export const parseAppendAnswer: Parser<TypeOf<typeof AppendAnswer>> = documentParser(
   "answer to an append",

@@ -61,6 +61,12 @@ export const exactNumber: NumberReader = (text) => {
   return isSame(text, String(number)) ? number : new Decimal(text);
 };
 
+/** Writes a finite number so that `exactNumber` returns that very `number`, and no `bigint`. */
+export function numberText(number: number): string {
+  if (Object.is(number, -0)) return "-0";
+  return Math.abs(number) > Number.MAX_SAFE_INTEGER ? number.toExponential() : String(number);
+}
+
 /** Returns a `number` if the text is a way to write one. Otherwise it keeps all digits. */
 export const plainNumber: NumberReader = (text) => (isDouble(text) ? Number(text) : exactNumber(text));
 

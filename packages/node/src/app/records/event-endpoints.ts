@@ -4,7 +4,7 @@
  */
 import type { Reader, Transaction } from "@sealane/kv";
 import { lastTime } from "@sealane/ledger/append";
-import { formatTxId, parseTxId, utf8 } from "@sealane/wire";
+import { formatTxId, parseTxId } from "@sealane/wire";
 import { isName, KEY_CHARS_MAX, nameRule } from "@sealane/wire/api";
 import { callerParts, EVENTS_PAGE_MAX, isCaller, shape } from "@sealane/wire/internal";
 import { malformed, RequestError } from "../../base/errors.js";
@@ -17,9 +17,17 @@ import { describe, type ReadEndpoint, type WriteEndpoint } from "../endpoint.js"
 import { requirePrevious } from "../follows.js";
 import { detailed } from "../reply.js";
 import { firstEventFrom } from "./event-entries.js";
-import { appendEvent, type EventQuestion, eventWithId, findEvents, hasEvents, logPrefix, rowOf } from "./event-log.js";
+import {
+  appendEvent,
+  type EventQuestion,
+  findEvents,
+  hasEvents,
+  logPrefix,
+  repeatedEvent,
+  rowOf,
+} from "./event-log.js";
 import { restoresIn } from "./event-tables.js";
-import { encodedValue, PAGE_BYTES_MAX, records } from "./stored.js";
+import { PAGE_BYTES_MAX, records } from "./stored.js";
 
 /** The first formats in which every primary protects appended records. */
 const FORMATS_WITH_EVENTS = 4;
@@ -60,15 +68,13 @@ function append(tx: Transaction, request: RoutedRequest, circumstances: Circumst
   const { caller, now, ledgerMs = now, suite, newestFormats } = circumstances;
   const prefix = logPrefix(request.query.prefix);
   requirePrevious(request, circumstances);
-  const first = id === undefined ? undefined : eventWithId(tx, suite, prefix, id);
-  if (first !== undefined) {
-    const isSame = tx.holds(records.name, utf8(first.key), encodedValue(value));
-    return detailed({ key: first.key, unchanged: true, ...(!isSame && { hasOtherValue: true }) }, { txId: first.txId });
-  }
+  const event = { prefix, value, tags, id, caller: recordedId(caller) };
+  const first = repeatedEvent(tx, suite, event);
+  if (first !== undefined) return detailed({ key: first.key, unchanged: true }, { txId: first.txId });
   requireFormats(tx, newestFormats);
   // `addStamp` gives the entry this time too, so a list and a report of one period agree.
   const timeMs = Math.max(Math.floor(ledgerMs), lastTime(tx) ?? 0);
-  return { key: appendEvent(tx, suite, { prefix, value, tags, id, caller: recordedId(caller), timeMs }) };
+  return { key: appendEvent(tx, suite, { ...event, timeMs }) };
 }
 
 function list(state: Reader, request: RoutedRequest, circumstances: Circumstances): object {

@@ -11,6 +11,7 @@ import {
   eventRowsOf,
   eventRowValue,
   MARK_CHARS,
+  otherEventText,
 } from "@sealane/wire/internal";
 import { conflict, malformed, RequestError } from "../../base/errors.js";
 import { restores } from "../../base/tables.js";
@@ -117,10 +118,31 @@ export function appendEvent(tx: Transaction, suite: Hash, event: NewEvent): stri
   return key;
 }
 
-/** The event that this very log has with an id. */
-export function eventWithId(state: Reader, suite: Hash, prefix: string, id: string) {
-  const found = state.get(INDEX, scopeOf(suite, prefix, id, "id"));
-  return found && { key: fromUtf8(found), txId: rowOf(state, fromUtf8(found)).txId };
+/**
+ * @returns the first event of this very log with this id, if there is one.
+ * @throws RequestError `conflict` if the answer of a repeat would lose a part of the new event.
+ */
+export function repeatedEvent(
+  tx: Transaction,
+  suite: Hash,
+  { prefix, value, tags, id, caller }: Omit<NewEvent, "timeMs">,
+): Pick<FoundEvent, "key" | "txId"> | undefined {
+  const found = id === undefined ? undefined : tx.get(INDEX, scopeOf(suite, prefix, id, "id"));
+  if (found === undefined) return undefined;
+  const key = fromUtf8(found);
+  const first = rowOf(tx, key);
+  const isRepeat =
+    tx.holds(records.name, found, encodedValue(value)) &&
+    namedIn(caller) === namedIn(first.caller) &&
+    tags.every((tag) => tx.has(INDEX, concatBytes(scopeOf(suite, prefix, tag, "tag"), first.place)));
+  if (isRepeat) return { key, txId: first.txId };
+  throw conflict(`${otherEventText(key)}.`);
+}
+
+/** The name in `as`. The user of an API key is no part of an event, and may change for a repeat. */
+function namedIn(recorded: string | undefined): string | undefined {
+  const parts = recorded === undefined ? undefined : callerParts(recorded);
+  return parts?.isProgramsWord ? parts.caller : undefined;
 }
 
 /** Whether any event has a key that begins so. @param prefix - From `logPrefix`. */
