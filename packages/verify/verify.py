@@ -2077,6 +2077,7 @@ def check_audit_log(file, trust, is_witnessed, on_row):
         counts.update({name: value for name, value in more.items() if value})
     facts.doubts = ["A restore of the database has lost events."] if counts.get("lost") else []
     if scope.stateOf is None:
+        counts.update({"watchedSince": own[0].arrived} if own else {})
         facts.doubts += doubts_of_period(facts, notices, own, scope, row)
     else:
         facts.doubts += doubts_of_state(facts, notices, watch, seen, lost, source.is_behind or lacks_nobodys)
@@ -2249,6 +2250,10 @@ def check_question(facts, asked):
             need(is_answer or facts.key, "no event in it shows a key, so nothing says which row it is about")
             need(is_answer, f"the file answers another query: the key of its row is '{facts.key.decode()}'")
         need(is_answer, f"the file answers another query: its {name} is not the one that you gave")
+    if "until" in asked and "since" not in asked:
+        beginning = facts.events.get("watchedSince", 0) if hasattr(facts, "events") else getattr(facts, "began", 0)
+        need(facts.since <= beginning, f"the file answers another query: its start is {iso(facts.since)}, but --to "
+             "alone asks for everything from the beginning. If you mean that start, give it with --from")
 
 
 def recovery_name(recovery):
@@ -2630,7 +2635,7 @@ FLAGS = {
     "--prefix": ("prefix", str.encode, "TEXT", "demand that the file has this prefix"),
     "--log": ("log", str, "NAME", "demand that the file is about this audit log"),
     "--table": ("table", str, "NAME", "demand that the file is about this table of the log, and with --key one row"),
-    "--from": ("since", date, "TIME", "demand that the period begins with this day in UTC, or at this time"),
+    "--from": ("since", date, "TIME", "demand this first day in UTC, or this time; with --to, the default is the beginning"),
     "--to": ("until", end_date, "TIME", "demand that the period ends with this day, or before this time"),
     "--at": ("at", date_or_transaction, "MOMENT", "demand this moment: a transaction, a time, or the end of a day"),
     "--accept-recovery": ("accept_recovery", recovery_names, "TRANSACTION@TIME",

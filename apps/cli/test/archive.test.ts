@@ -117,11 +117,17 @@ test("after archiving, the other commands work and say where the ledger starts",
   expect(await readdir(join(data, "ledger"))).toEqual(["ledger_5-6.committed"]);
 
   for (const path of [data, join(data, "ledger")]) {
-    const part = await command("ledger", "verify", path, ...service);
+    for (const less of [[], ["--starts-at", "4"]])
+      expect(await command("ledger", "verify", path, ...service, ...less)).toEqual({
+        code: 1,
+        out: [],
+        err: [expect.stringMatching(/lacks the entries 1 to 4.*--starts-at 5/)],
+      });
+    const part = await command("ledger", "verify", path, ...service, "--starts-at", "5");
     expect(part).toMatchObject({ code: 0, err: [] });
     expect(part.out.slice(0, 3)).toEqual([
       "ledger ok: 2 entries, 1 signature, 1 snapshot",
-      "starts with entry 5: earlier entries are archived or not fetched yet, and were not checked",
+      "starts with entry 5: earlier entries are missing, and were not checked",
       "their result is in snapshot_4_5.committed, which the service signed",
     ]);
     const shown = await command("ledger", "show", path);

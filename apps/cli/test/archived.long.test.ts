@@ -50,9 +50,18 @@ test("archived entries are checked, backed up and restored, and those that are g
   });
   const { err } = await command("backup", join(dir, "part"), "--data-dir", dataDir);
   expect(err).toContain(`the backup lacks the entries 1 to ${last}`);
-  const restore = ["--secrets", secrets, "--service-cert", join(dataDir, "service.pem"), "--preview"];
-  const preview = (name: string) => command("restore", join(dir, name), "--data-dir", join(dir, "new"), ...restore);
+  const restore = ["--secrets", secrets, "--service-cert", join(dataDir, "service.pem"), "--dry-run"];
+  const preview = (name: string, ...more: string[]) =>
+    command("restore", join(dir, name), "--data-dir", join(dir, "new"), ...restore, ...more);
   expect((await preview("part")).out).toContain(`missing: the entries 1 to ${last}.`);
+  const startsAt = `${Number(last) + 1}`;
+  const verifyPart = (...more: string[]) => command("ledger", "verify", join(dir, "part"), ...more);
+  for (const check of [verifyPart, (...more: string[]) => preview("part", ...more)]) {
+    const lacking = { code: 1, err: expect.stringContaining(`--starts-at ${startsAt}`) };
+    expect(await check()).toMatchObject(lacking);
+    expect(await check("--starts-at", last)).toMatchObject(lacking);
+    expect(await check("--starts-at", startsAt)).toMatchObject({ code: 0 });
+  }
   await rm(join(dir, "whole", "ledger", second));
   expect(await preview("whole")).toMatchObject({
     code: 1,
@@ -61,12 +70,13 @@ test("archived entries are checked, backed up and restored, and those that are g
 
   await rm(folder, { recursive: true });
   expect(await verified()).toMatchObject({ code: 1, err: expect.stringContaining("nothing before entry") });
-  // An archive that is kept elsewhere is taken out of the note.
+  // An archive that is taken out of the note is not checked either.
   const archives = join(dataDir, "archives.json");
   await writeFile(archives, JSON.stringify({ ...JSON.parse(await readFile(archives, "utf8")), folders: [] }));
-  expect(await verified()).toMatchObject({ code: 0 });
+  const lacking = { code: 1, err: expect.stringContaining("the ledger lacks the entries 1 to") };
+  expect(await verified()).toMatchObject(lacking);
   await rm(archives);
-  expect(await verified()).toMatchObject({ code: 1, err: expect.stringContaining("has lost the entries 1 to") });
+  expect(await verified()).toMatchObject(lacking);
   expect((await command("recover", "--dry-run", "--data-dir", dataDir)).out).toContain("missing: the entries 1 to");
 
   // A node that has heard of later commits gives no complete backup. A recovery outdates its note.

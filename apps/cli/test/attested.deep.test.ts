@@ -204,9 +204,12 @@ const runningIds = () => machines.map(({ node }) => node.nodeId).sort();
 const written: string[] = [];
 
 /** @param of - The directory with the certificate of the service that the member wants. */
-function giving({ signs, decrypts }, url: string, measurement: string, of: string): string[] {
+async function giving({ signs, decrypts }, url: string, measurement: string, of: string): Promise<string[]> {
   const service = ["--url", url, "--service-cert", join(of, "service.pem")];
-  return ["attestation", "give-share", ...service, ...policy(measurement), ...signs, ...decrypts];
+  const give = ["attestation", "give-share", ...service, ...policy(measurement)];
+  // A node that shows no ledger must refuse the share before it compares the root.
+  const [root = "0".repeat(64)] = /(?<=--root )\w{64}/.exec((await sealane(...give, "--preview")).out) ?? [];
+  return [...give, "--root", root, ...signs, ...decrypts];
 }
 
 async function origin(machine: Machine, measurement: string) {
@@ -373,7 +376,8 @@ describe("an attested service", { timeout: TEST_MS }, () => {
     );
 
     const { nodeId, apiUrl } = await b.start(["recover", "--majority-is-lost"], NEW);
-    const give = (member, measurement = NEW, of = c.path) => sealane(...giving(member, apiUrl, measurement, of));
+    const give = async (member, measurement = NEW, of = c.path) =>
+      sealane(...(await giving(member, apiUrl, measurement, of)));
     expect((await give(alice, NEW, at("hosts", "lone"))).err).toContain("not that of --service-cert");
     expect((await give(alice, OLD)).err).toContain(`measurement ${NEW} is not allowed`);
     expect((await give(stranger)).err).toContain("has no share");
@@ -410,7 +414,8 @@ describe("an attested service", { timeout: TEST_MS }, () => {
     const from = ["restore", at("hosts", "backup"), "--service-cert", join(c.path, "service.pem")];
     // Its relays find it only when it has written where it listens.
     restored.node = await started(launch([...from, "--data-dir", restored.path, ...SNP, ...LISTEN], { measurement }));
-    for (const member of [alice, bob]) await succeeds(...giving(member, restored.node.apiUrl, measurement, c.path));
+    for (const member of [alice, bob])
+      await succeeds(...(await giving(member, restored.node.apiUrl, measurement, c.path)));
     await restored.takesPart();
     await expectAllWritten(restored, measurement);
     await restored.stop("SIGTERM");

@@ -35,7 +35,7 @@ test("a kept root and --contains each catch a fork and a cut-off end", async () 
   await expect(other.auditor(saved).check()).rejects.toMatchObject({ code: "forked" });
   await other.client.put("later", 1);
   await expect(other.auditor(saved).check()).rejects.toMatchObject({ code: "forked" });
-  const asked = await command(["receipt", "verify", at("r.json"), "--with", other.apiUrl, ...other.trust]);
+  const asked = await command(["verify", at("r.json"), "--with", other.apiUrl, ...other.trust]);
   expect(asked).toEqual(fails(/is forked/));
   await other.stop();
 
@@ -68,8 +68,6 @@ test("after a restore, the current certificate verifies what was kept and shows 
     await old.save(at(`${name}.json`), txId);
     await old.save(at(`${name}.cose`), txId, "--cose");
   }
-  const dated = await command(["receipt", "verify", at("kept.cose"), ...old.trust]);
-  expect(dated.out.join("\n")).toMatch(/receipt issued at \d{4}-.* \(not the time of the write\)/);
   await old.stop();
   const member = ["--encryption-key", at("node0/member0.encryption.private.pem")];
   await command(["ledger", "recover-secrets", at("node0"), ...member, "--out", at("secrets.json")]);
@@ -79,16 +77,15 @@ test("after a restore, the current certificate verifies what was kept and shows 
 
   const link = await now.save(at("link.txt"), kept, "--consistency");
   await writeFile(at("chain.json"), JSON.stringify(await now.client.call("GET /node/identities")));
-  const verify = (name: string, ...args: string[]) => command(["receipt", "verify", at(name), ...now.trust, ...args]);
+  const verify = (name: string, ...args: string[]) => command(["verify", at(name), ...now.trust, ...args]);
+  const onlyFormer = { code: 1, err: expect.stringContaining("only a former key") };
   for (const form of ["json", "cose"]) {
     expect(await verify(`kept.${form}`)).toEqual(fails(/add --with/));
     for (const source of [now.apiUrl, at("restored"), link]) {
-      expect((await verify(`kept.${form}`, "--with", source)).out[0]).toBe(
-        `receipt ok: transaction ${kept} is committed`,
-      );
+      expect((await verify(`kept.${form}`, "--with", source)).out[0]).toBe(`Transaction ${kept} is committed`);
       expect(await verify(`kept.${form}`, "--with", source, "--claims", link)).toEqual(fails(/claims are not those/));
     }
-    expect((await verify(`kept.${form}`, "--with", at("chain.json"))).out[0]).toMatch(/^receipt not confirmed/);
+    expect(await verify(`kept.${form}`, "--with", at("chain.json"))).toMatchObject(onlyFormer);
     for (const source of [now.apiUrl, at("restored"), at("chain.json")])
       expect(await verify(`lost.${form}`, "--with", source)).toEqual(fails(/a restore has lost it/));
     expect(await verify(`lost.${form}`, "--with", link)).toEqual(fails(/forked/));
@@ -96,9 +93,9 @@ test("after a restore, the current certificate verifies what was kept and shows 
   }
   // The endorsement that a recovery puts into a receipt is as weak as the chain.
   await now.save(at("endorsed.json"), kept);
-  expect((await verify("endorsed.json")).out[0]).toMatch(/^receipt not confirmed/);
+  expect(await verify("endorsed.json")).toMatchObject(onlyFormer);
   expect(await verify("kept.json", "--with", at("secrets.json"))).toEqual(fails(/is not a consistency receipt or/));
-  expect((await verify("link.txt")).out[0]).toMatch(/^consistency receipt ok/);
+  expect((await verify("link.txt")).out[0]).toMatch(/^The service signed its ledger up to/);
 });
 
 test("the commands and the program of the pages for auditors work", async () => {

@@ -128,7 +128,7 @@ test("the console shows three nodes and their data, and outlives any of them", a
   const save = async (target: Locator): Promise<string> => {
     const [download] = await Promise.all([page.waitForEvent("download"), press(page, target)]);
     await download.saveAs(at(download.suggestedFilename()));
-    return (await ok("proof", "verify", at(download.suggestedFilename()), ...nodes[0].trust)).join("\n");
+    return (await ok("verify", at(download.suggestedFilename()), ...nodes[0].trust)).join("\n");
   };
   const look = async (name: string): Promise<void> => {
     for (const width of [390, 1_440]) {

@@ -113,7 +113,7 @@ test("status and ledger verify fail if the only node has lost its oldest entries
   const verify = async () =>
     expect(await command("ledger", "verify", options.dataDir)).toMatchObject({
       code: 1,
-      err: expect.stringContaining("the node has lost the entries 1 to"),
+      err: expect.stringContaining("the ledger lacks the entries 1 to"),
     });
   await verify();
   await (await resumed(options)).node.stop();

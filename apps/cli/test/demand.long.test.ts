@@ -66,9 +66,9 @@ test.each([
   ["console"],
   ["rotate-secret", ...member],
   ["proof", "get", "k"],
-  ["proof", "verify", proof, "--with", node.apiUrl],
+  ["verify", proof, "--with", node.apiUrl],
   ["receipt", "get", node.apiUrl, txId],
-  ["receipt", "verify", receipt, "--with", node.apiUrl],
+  ["verify", receipt, "--with", node.apiUrl],
 ])("command %#, %s, refuses a node that runs something else", async (...args) => {
   for (const ended of [
     await commandOnMadeUpAmd([...args, "--attested", wrong], env),

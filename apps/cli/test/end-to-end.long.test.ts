@@ -135,8 +135,8 @@ test("start, join, trust, append, get, status, stop, resume, verify", async () =
     const receipt = await command(["receipt", "get", second.apiUrl, txId, ...form, ...certificate]);
     expect(receipt).toMatchObject({ code: 0, stderr: "" });
     await writeFile(join(dir, "receipt"), receipt.stdout);
-    const verified = await command(["receipt", "verify", join(dir, "receipt"), ...certificate]);
-    expect(verified.stdout).toContain(`transaction ${txId} is committed`);
+    const verified = await command(["verify", join(dir, "receipt"), ...certificate]);
+    expect(verified.stdout).toContain(`Transaction ${txId} is committed`);
   }
   await askForThePast(key, txId, records.at(-1), at, atSecond);
   const missing = await command(["get", "missing", ...at]);
@@ -483,7 +483,7 @@ test("a backup that was made under load restores a service whose nodes are all l
     expect(await restored.end).toMatchObject({ code: 0, stderr: expect.stringContaining("lost: ") });
     expect(await command(["ledger", "verify", join(dir, name)])).toMatchObject({ code: 0, stderr: "" });
   }
-  const verified = await command(["receipt", "verify", join(dir, "backup-receipt.json"), ...service]);
+  const verified = await command(["verify", join(dir, "backup-receipt.json"), ...service]);
   expect(verified).toMatchObject({ code: 0, stderr: "" });
 });
 

@@ -7,9 +7,7 @@ import { ledgerDirectory } from "@sealane/ledger/files";
 import { freePorts } from "@sealane/node/testing";
 import { prepareRestore } from "@sealane/operate";
 import { parseTxId } from "@sealane/wire";
-import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
-import { RequestError } from "../../../packages/node/src/base/errors.js";
-import { ShareDesk } from "../../../packages/node/src/host/api/share-desk.js";
+import { beforeAll, expect, test } from "vitest";
 import { showLedger } from "../../../packages/node/src/host/start/shown-ledger.js";
 import {
   ATTESTED,
@@ -73,9 +71,14 @@ async function restoring(from: string, upTo?: string): Promise<AttestedNode> {
   return startAttested(await prepareRestore({ from, upTo, serviceCertificate, ledgerSecrets: [] }));
 }
 
+async function rootOf(waiting: AttestedNode): Promise<string> {
+  return /(?<=--root )\w{64}$/.exec((await give(waiting, "--preview")).out)?.[0] ?? "";
+}
+
 /** @returns what the service allows once it is recovered. */
 async function rulesAfter(waiting: AttestedNode, ...demands: string[]): Promise<string> {
-  expect(await give(waiting, ...KEYS, ...demands)).toMatchObject({ code: 0 });
+  const given = demands.length > 0 ? demands : ["--root", await rootOf(waiting)];
+  expect(await give(waiting, ...KEYS, ...given)).toMatchObject({ code: 0 });
   const { node, dataDir } = waiting;
   await node.ready;
   return succeeds("attestation", "show", "--url", node.apiUrl, "--service-cert", join(dataDir, "service.pem"));
@@ -108,11 +111,13 @@ test("a member sees that a ledger is old, and her receipt keeps her share from i
 
 test("the root of a preview binds the share to that ledger", async () => {
   const waiting = await recovering(copyOf(newer));
-  const [root = ""] = /(?<=--root )\w{64}$/.exec((await give(waiting, "--preview")).out) ?? [];
+  const root = await rootOf(waiting);
   const other = await give(await recovering(copyOf(older)), ...KEYS, "--root", root);
   expect([other.code, other.err]).toEqual([1, expect.stringContaining("another root")]);
   expect(await give(waiting, ...KEYS, "--root", "3f")).toMatchObject({ code: 2 });
   expect(await give(waiting)).toMatchObject({ code: 2 });
+  expect(await give(waiting, ...KEYS)).toEqual({ code: 2, out: "", err: expect.stringMatching(/--contains.*--root/) });
+  expect(waiting.node.state().phase).toBe("pending");
   expect(await rulesAfter(waiting, "--root", root, "--contains", LATE)).not.toContain(UNSAFE);
 });
 
@@ -122,8 +127,9 @@ test.each([
 ])("a host that %s the ledger after the members have looked gets no service", async (_, dirs, message) => {
   const [shown = "", swapped = ""] = dirs();
   const waiting = await recovering(copyOf(shown));
+  const root = await rootOf(waiting);
   copyOf(swapped, waiting.dataDir);
-  await give(waiting, ...KEYS);
+  await give(waiting, ...KEYS, "--root", root);
   await expect(waiting.node.closed).rejects.toThrow(message);
 });
 
@@ -192,18 +198,4 @@ test("a ledger that begins with a snapshot is shown and recovered, also with a l
   const waiting = await recovering(service.dataDir);
   expect((await give(waiting, "--preview")).out).toMatch(new RegExp(`1 of 1 shares.*${UNSAFE}`, "s"));
   expect(await rulesAfter(waiting)).toContain(UNSAFE);
-});
-
-test("a node that cannot show its ledger passes no demand, and gets a share as before", async () => {
-  // Release 0.3.0 answers so to a route that it lacks.
-  const spy = vi.spyOn(ShareDesk.prototype, "ledger").mockImplementation(() => {
-    throw new RequestError("not-trusted", "This node does not take part in its service yet.");
-  });
-  onTestFinished(() => spy.mockRestore());
-  const waiting = await recovering(copyOf(newer));
-  for (const demand of [["--preview"], ["--contains", EARLY], ["--root", "0a".repeat(32)]]) {
-    const err = expect.stringContaining("cannot show its ledger, so it gets no share");
-    expect(await give(waiting, ...KEYS, ...demand)).toEqual({ code: 1, out: "", err });
-  }
-  expect((await give(waiting, ...KEYS)).out).toMatch(/^the node \w+ has 1 share, and recovers/);
 });

@@ -13,7 +13,3 @@ test("sealane --help begins with the dozen commands of a first week", async () =
   expect(names.split(" ")).toEqual(expect.arrayContaining(used));
 });
 
-test.each(["proof", "receipt", "checkpoint"])("`%s verify` is hidden, and names its successor", async (name) => {
-  expect(await helpOf(name)).not.toMatch(new RegExp(`^  verify |${name} verify`, "m"));
-  expect(await helpOf(name, "verify")).toContain("Deprecated: use `sealane verify");
-});

@@ -19,7 +19,7 @@ import { fails, newDirectory, ok, run } from "./service.js";
 
 const EVER = ["--from", "2020-01-01"];
 const verdictOf = async (...args) => {
-  const { code, out, err } = await command(["proof", "verify", ...args, "--json"]);
+  const { code, out, err } = await command(["verify", ...args, "--json"]);
   return { code, err, ...JSON.parse(out[0] ?? "{}") };
 };
 const nextMs = () => expect.poll(() => Date.now(), { interval: 1 }).toBeGreaterThan(Date.now() + 2);
@@ -69,9 +69,7 @@ test("after a new key, a node or a ledger confirms a true file whole, and refuse
       expect(await verdictOf(at(name), ...trust, "--with", ...source), name).toMatchObject(expected);
     }
     for (const name of ["false-value", "false-absence", "false-prefix"])
-      expect(await command(["proof", "verify", at(name), ...trust, "--with", ...source]), name).toEqual(
-        fails(/false-proof/),
-      );
+      expect(await command(["verify", at(name), ...trust, "--with", ...source]), name).toEqual(fails(/false-proof/));
   };
   await judge(apiUrl);
   await ok("proof", "get", "a/1", "--out", at("today"), ...service);
@@ -103,7 +101,7 @@ test("after a new key, a node or a ledger confirms a true file whole, and refuse
     const verdict = await verdictOf(at(name), ...trust, "--with", at(source));
     expect.soft(verdict, `${name} with ${source}`).toMatchObject({ ok: false, code: 1, err: advice.err });
   }
-  expect(await command(["proof", "verify", at("prefix"), ...trust])).toEqual(fails(/add --with/));
+  expect(await command(["verify", at("prefix"), ...trust])).toEqual(fails(/add --with/));
   await judge(at("node0"), ...(await secretsOf(at, at("node0"))));
 });
 
@@ -135,7 +133,7 @@ test("a restore is named, and its ledger and backup give proofs without a servic
     basis: "none",
   });
   await writeFile(at("edited"), (await readFile(at("linked"), "utf8")).replace('"is":"1"', '"is":"9"'));
-  expect(await command(["proof", "verify", at("edited"), ...before])).toEqual(fails(/false-proof/));
+  expect(await command(["verify", at("edited"), ...before])).toEqual(fails(/false-proof/));
   const exported = await command(["proof", "export", ...EVER, "--out", at("all"), ...offline(at("backup"), before)]);
   expect([exported.code, exported.out[0]]).toEqual([1, "The period may not be complete: 2 changes (unconfirmed)"]);
   const withBackup = ["--with", at("backup"), ...secrets];
@@ -220,7 +218,7 @@ test("the largest values have a proof, and block no export", async () => {
   await writeFile(at("service.pem"), serviceCertificate);
   const trust = ["--service-cert", at("service.pem")];
   await ok("proof", "get", "--endpoint", "/blobs/escapes", "--out", at("proof"), "--url", urls[0], ...trust);
-  expect(await ok("proof", "verify", at("proof"), ...trust)).toContain(
+  expect(await ok("verify", at("proof"), ...trust)).toContain(
     `Value (SHA-256 of its 16,777,216 bytes): ${digestOf(VALUES.escapes)}`,
   );
   await ok("proof", "export", ...EVER, "--endpoint", "/blobs", "--out", at("audit.html"), "--url", urls[0], ...trust);

@@ -149,7 +149,7 @@ test("no file from old disks passes two witnesses or the true service, and each 
       for (const demand of [withLog("real"), withLog("old"), policy, ...(isTrue ? [] : [node])]) {
         expect(await verdictOf(file, ...trust, ...demand), file).toMatchObject({ exit: 1, ok: false });
       }
-      expect(await command(["proof", "verify", file, ...trust, ...withLog("real")]), file).toEqual(fails(/./));
+      expect(await command(["verify", file, ...trust, ...withLog("real")]), file).toEqual(fails(/./));
     }
     await ok("proof", "file", at("deed"), ...withLog("real"), ...copy[2].service);
     await passes(at("deed.proof.json"), "witnessed", ...policy, "--file", at("deed"));
@@ -213,7 +213,7 @@ test("a file passes only for its own question, and shows its callers and the ser
 
   await ok("proof", "export", "--endpoint", "/consents", ...EVER, "--to", now, "--out", at("year"), ...as("olga"));
   // The node does not show this history to a caller without a key.
-  const unanswered = await command(["proof", "verify", at("year"), ...trust, "--with", service[1], "--json"]);
+  const unanswered = await command(["verify", at("year"), ...trust, "--with", service[1], "--json"]);
   expect([JSON.parse(unanswered.out[0]).ok, unanswered.code]).toEqual([false, 1]);
   for (const [name, right, ...wrong] of [
     ["proof", ["--key", "zoe\u200b", "--map", "consents", "--at", now], ["--key", "zoe"], ["--at", "2020-01-01"], EVER],
@@ -225,7 +225,7 @@ test("a file passes only for its own question, and shows its callers and the ser
       expect(await command(["verify", at(name), ...trust, ...asked])).toEqual(fails(/other-question/));
   }
   const forgotten = await command(["verify", at("state"), ...trust], "", { SEALANE_PREFIX: "z" });
-  expect(forgotten).toMatchObject({ code: 0, err: expect.stringMatching(/SEALANE_PREFIX does not count/) });
+  expect(forgotten).toMatchObject({ code: 2, err: expect.stringMatching(/SEALANE_PREFIX does not count/) });
 
   const { fingerprint } = await verdictOf(at("proof"), ...trust);
   expect(await ok("verify", at("state"), ...trust)).toContain(`Fingerprint: ${fingerprint}`);

@@ -74,8 +74,8 @@ test("a second node joins, and without it the service says that it has no quorum
   expect(await command(["history", "key", "ship-2", ...at])).toMatchObject({ out: [`${txId}  {"name":"Lyra"}`] });
   const receipt = await command(["receipt", "get", second.apiUrl, txId, ...service]);
   await writeFile(join(dir, "receipt"), receipt.out.join(""));
-  const verified = await command(["receipt", "verify", join(dir, "receipt"), ...service]);
-  expect(verified.out[0]).toBe(`receipt ok: transaction ${txId} is committed`);
+  const verified = await command(["verify", join(dir, "receipt"), ...service]);
+  expect(verified.out[0]).toBe(`Transaction ${txId} is committed`);
 
   expect(await second.stop()).toBe(0);
   const status = await eventually(["status", ...at], ({ out }) => out[0]?.includes("no quorum") === true);

@@ -235,8 +235,8 @@ describe("files from OpenSSL", () => {
 
   test.each([
     "config check HUGE",
-    "receipt verify HUGE",
-    "receipt verify ada.crt --claims HUGE",
+    "verify HUGE",
+    "verify ada.crt --claims HUGE",
     "status --service-cert HUGE",
     "user add ada --member ada.crt --signed-at 2026-01-01 --signature HUGE",
     "ledger verify node0 --secrets HUGE",

@@ -54,7 +54,7 @@ test("a value at a time or a transaction, and its proof, which shows no other ke
   await prove("now", key, "--force");
   await stop();
 
-  const verify = async (name: string) => (await json("proof", "verify", at(name), ...trust))[0];
+  const verify = async (name: string) => (await json("verify", at(name), ...trust))[0];
   expect(await verify("then")).toMatchObject({
     ...{ ok: true, standing: "current", basis: "ledger", map: "records", key, at: first.time },
     change: { txId: first.txId, time: first.time, caller: null },
@@ -62,7 +62,7 @@ test("a value at a time or a transaction, and its proof, which shows no other ke
   });
   expect(await verify("now")).toMatchObject({ basis: "service", change: { txId: removal.txId, removed: true } });
   expect(await verify("never")).toMatchObject({ change: null, next: null });
-  const shown = (await ok("proof", "verify", at("then"), ...trust)).join("\n");
+  const shown = (await ok("verify", at("then"), ...trust)).join("\n");
   expect([shown.includes(first.time), shown.includes("\u009b")]).toEqual([true, false]);
   const proof = await readFile(at("then"), "utf8");
   expect(proof).not.toMatch(/neighbour|a secret/);
@@ -70,9 +70,8 @@ test("a value at a time or a transaction, and its proof, which shows no other ke
   await writeFile(at("saved"), Buffer.from(`\ufeff${JSON.stringify(JSON.parse(proof), null, 2)}\r\n`, "utf16le"));
   expect(await verify("saved")).toEqual(await verify("then"));
   await writeFile(at("false"), proof.replace('"first', '"worst'));
-  expect(await command(["proof", "verify", at("false"), ...trust])).toEqual(fails(/the proof is not valid/));
-  expect(await command(["receipt", "verify", at("then"), ...trust])).toEqual(fails(/Use `sealane verify`/));
-  expect(await command(["proof", "verify", at("node0/service.pem"), ...trust])).toEqual(fails(/is neither a proof/));
+  expect(await command(["verify", at("false"), ...trust])).toEqual(fails(/the proof is not valid/));
+  expect(await command(["verify", at("node0/service.pem"), ...trust])).toEqual(fails(/is not valid/));
 });
 
 test("the client refuses a valid proof that answers another question", async () => {
@@ -125,7 +124,7 @@ test("three nodes with users: only auditors get proofs, from every node, and the
     expect(await ok("get", ...endpoint, "--at", yes, ...olga)).toEqual(['"yes"']);
     expect((await ok("history", ...endpoint, "--times", ...olga))[1]).toMatch(/Z {2}by "ada" {2}"no"$/);
     await ok("proof", "get", ...endpoint, "--at", yes, "--out", at("proof"), "--force", ...olga);
-    expect(await json("proof", "verify", at("proof"), ...trust)).toMatchObject([
+    expect(await json("verify", at("proof"), ...trust)).toMatchObject([
       { map: "consents", key: "zoë b", change: { txId: yes, caller: "ada", value: "yes" }, next: { txId: no } },
     ]);
     for (const args of [["get", ...endpoint, "--at", yes], ["proof", "get", ...endpoint], exporting]) {
@@ -135,7 +134,7 @@ test("three nodes with users: only auditors get proofs, from every node, and the
   }
   const olga = [...nodes[2].service, "--user-api-key", at("olga")];
   await ok(...exporting, ...olga);
-  const older = await command(["proof", "verify", at("audit.html"), "--list", "--with", apiUrl, ...trust, "--json"]);
+  const older = await command(["verify", at("audit.html"), "--list", "--with", apiUrl, ...trust, "--json"]);
   expect(older).toMatchObject({ code: 1, err: expect.stringMatching(/--user-api-key/) });
   expect(
     older.out
@@ -180,7 +179,7 @@ test("a report fails if a row is left out, changed or added, and under another c
   expect(await command(exporting("audit.html", ...from))).toEqual(fails(/already exists/));
   expect(await command(exporting("none.html", "--from", "9999-01-01"))).toEqual(fails(/--from is in the future/));
 
-  const listed = await ok("proof", "verify", at("audit.html"), "--list", ...trust);
+  const listed = await ok("verify", at("audit.html"), "--list", ...trust);
   expect(listed[0]).toBe("The period is complete: 4 changes (asserted by the operators)");
   expect(listed.slice(-4).map((line) => line.split("  ").at(-1))).toEqual([
     '"a/1" = 111',
@@ -193,7 +192,7 @@ test("a report fails if a row is left out, changed or added, and under another c
   const verify = async (text: string, ...args: string[]) => {
     expect(text).not.toBe(html);
     await writeFile(at("changed.html"), text);
-    return command(["proof", "verify", at("changed.html"), ...trust, ...args]);
+    return command(["verify", at("changed.html"), ...trust, ...args]);
   };
   const lines = html.split("\n");
   const edited = (edit: (rows: unknown[]) => unknown) => {
@@ -216,8 +215,8 @@ test("a report fails if a row is left out, changed or added, and under another c
 
   // The file has the certificate of its maker, so the command must not trust that one.
   const other = await run(at("other"), "start", ...LISTEN);
-  expect(await command(["proof", "verify", at("audit.html"), ...other.trust])).toEqual(fails(/other-service/));
-  const asked = await command(["proof", "verify", at("audit.html"), ...other.trust, "--with", other.apiUrl]);
+  expect(await command(["verify", at("audit.html"), ...other.trust])).toEqual(fails(/other-service/));
+  const asked = await command(["verify", at("audit.html"), ...other.trust, "--with", other.apiUrl]);
   expect(asked).toEqual(fails(/other-service/));
 });
 
@@ -229,7 +228,7 @@ test("a long export is made and checked under a small heap, and one that ends ea
     await client.putMany(Array.from({ length: 100 }, (_, index) => [`k${index}`, `${batch}`.padEnd(9_000, "x")]));
   const env = { NODE_OPTIONS: "--max-old-space-size=48" };
   const exporting = (name: string) => ["proof", "export", ...EVER, "--out", at(name), ...service];
-  for (const args of [exporting("audit.html"), ["proof", "verify", at("audit.html"), ...trust]]) {
+  for (const args of [exporting("audit.html"), ["verify", at("audit.html"), ...trust]]) {
     const { code, stdout, stderr } = await sealane(args, { env });
     expect([code, stdout.split("\n")[0]], stderr).toEqual([
       0,
@@ -258,7 +257,7 @@ test("a file is proven with a salt that is durable before the write, and that th
   await writeFile(at("deed.pdf"), content);
   await writeFile(at("other.pdf"), content.with(-1, 8));
   const out = at("deed.pdf.proof.json");
-  const verify = (...args: string[]) => command(["proof", "verify", out, ...node.trust, ...args]);
+  const verify = (...args: string[]) => command(["verify", out, ...node.trust, ...args]);
 
   await node.stop();
   expect(await command(["proof", "file", at("deed.pdf"), "--timeout", "100", ...node.service])).toEqual(fails(/./));
@@ -300,12 +299,12 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
   await ok("proof", "export", ...EVER, "--out", at("open.html"), ...first.service);
 
   async function expectKept({ apiUrl, dataDir, trust, save }: RunningNode): Promise<void> {
-    const verify = (name: string, ...args: string[]) => command(["proof", "verify", at(name), ...trust, ...args]);
+    const verify = (name: string, ...args: string[]) => command(["verify", at(name), ...trust, ...args]);
     const link = at("link");
     const { err } = await verify("kept.html");
     await save(link, /receipt get URL (\S+) --consistency/.exec(err)?.[1] ?? err, "--consistency");
     for (const source of [apiUrl, dataDir, link]) {
-      const confirmed = await json("proof", "verify", at("kept.json"), ...trust, "--with", source);
+      const confirmed = await json("verify", at("kept.json"), ...trust, "--with", source);
       expect(confirmed).toMatchObject([{ ok: true, standing: "confirmed", basis: "ledger" }]);
       // No earlier change shows where these periods begin. A node says that they are complete, and
       // a ledger needs its secrets for that.
@@ -330,11 +329,11 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
   await ok("rotate-service-key", "--member-key", at("node0/member0.private.pem"), ...first.service);
   await expect.poll(() => readFile(at("node0/service.pem"), "utf8")).not.toBe(first.serviceCertificate);
   await expectKept(first);
-  const kept = await json("receipt", "verify", at("receipt"), ...first.trust, "--with", first.apiUrl);
-  expect(kept).toMatchObject([{ standing: "confirmed", consistency: expect.any(String) }]);
+  const kept = await json("verify", at("receipt"), ...first.trust, "--with", first.apiUrl);
+  expect(kept).toMatchObject([{ standing: "confirmed" }]);
   await writeFile(at("forged.json"), await signedByStranger(await readFile(at("kept.json"), "utf8")));
   for (const source of [first.apiUrl, first.dataDir]) {
-    const args = ["proof", "verify", at("forged.json"), ...first.trust, "--with", source];
+    const args = ["verify", at("forged.json"), ...first.trust, "--with", source];
     expect(await command(args)).toEqual(fails(/other-service/));
   }
   await first.stop();
@@ -358,7 +357,7 @@ test("old proofs verify after a new key, a recovery and a restore, and what the 
   await expectKept(restored);
   for (const name of ["lost.json", "lost.html"]) {
     for (const source of [restored.apiUrl, restored.dataDir, at("chain")]) {
-      const args = ["proof", "verify", at(name), ...restored.trust, "--with", source];
+      const args = ["verify", at(name), ...restored.trust, "--with", source];
       expect(await command(args)).toEqual(fails(/a restore has lost it/));
     }
   }

@@ -97,34 +97,28 @@ test("ledger show names a file that has no valid entry", async () => {
 test("a receipt with claims verifies in both forms", async () => {
   for (const form of [[], ["--cose"]]) {
     const file = await receiptFile(`receipt${form.length}`, "2.2", ...form, "--claims", join(dir, "claims"));
-    const verified = await command("receipt", "verify", file, ...service, "--claims", join(dir, "claims"));
+    const verified = await command("verify", file, ...service, "--claims", join(dir, "claims"));
     expect(verified).toMatchObject({ code: 0, err: "" });
-    expect(verified.out[0]).toBe("receipt ok: transaction 2.2 is committed");
-    const json = await command("receipt", "verify", file, ...service, "--json");
+    expect(verified.out[0]).toBe("Transaction 2.2 is committed");
+    const json = await command("verify", file, ...service, "--json");
     const facts = JSON.parse(json.out[0] ?? "");
-    expect(facts).toMatchObject({
-      ...{ ok: true, level: "recorded" },
-      transactionId: { view: 2, seqno: 2 },
-      claimsDigest: hex(suite.sha256(utf8(CLAIMS))),
-    });
-    expect(facts.steps.at(-1).type).toBe(form.length === 0 ? "endorsement" : "signature");
+    expect(facts).toMatchObject({ ok: true, level: "recorded", txId: "2.2" });
+    expect(await command("verify", file, ...service, "--claims", join(dir, "service.pem"))).toMatchObject({ code: 1 });
   }
 });
 
 test("a COSE receipt may also be bytes", async () => {
   const file = await receiptFile("text", "2.2", "--cose");
   await writeFile(join(dir, "bytes"), Buffer.from(await readFile(file, "utf8"), "base64"));
-  expect((await command("receipt", "verify", join(dir, "bytes"), ...service)).out[0]).toContain("2.2");
+  expect((await command("verify", join(dir, "bytes"), ...service)).out[0]).toContain("2.2");
 });
 
 test("the receipt of a signature transaction needs no secrets", async () => {
   const { code, out } = await command("receipt", "get", data, "2.3");
   expect(code).toBe(0);
   await writeFile(join(dir, "signature"), out.join("\n"));
-  const verified = await command("receipt", "verify", join(dir, "signature"), ...service);
-  expect(verified).toMatchObject({ code: 0, err: expect.stringContaining("`sealane verify`") });
-  expect(verified.out[0]).toMatch(/^receipt not confirmed: it has a signature over the bare digest/);
-  expect((await command("verify", join(dir, "signature"), ...service)).code).toBe(1);
+  const verified = await command("verify", join(dir, "signature"), ...service);
+  expect([verified.code, verified.out.join("\n")]).toEqual([1, expect.stringContaining("bare digest")]);
 });
 
 test("a receipt needs a committed transaction", async () => {
@@ -152,7 +146,7 @@ test("a receipt that was changed, or is of another service, is not valid", async
   const file = await receiptFile("good", "2.2");
   const text = await readFile(file, "utf8");
   await writeFile(file, text.replace("ce:2.2:", "ce:2.1:"));
-  const changed = await command("receipt", "verify", file, ...service);
+  const changed = await command("verify", file, ...service);
   expect(changed).toMatchObject({ code: 1, out: [], err: expect.stringMatching(ONE_LINE) });
   expect(changed.err).toContain("bad-signature");
   await writeFile(file, text);
@@ -162,9 +156,9 @@ test("a receipt that was changed, or is of another service, is not valid", async
     notAfter: new Date(),
   });
   await writeFile(join(dir, "other.pem"), pemEncode("CERTIFICATE", certificate));
-  const other = await command("receipt", "verify", file, "--service-cert", join(dir, "other.pem"));
+  const other = await command("verify", file, "--service-cert", join(dir, "other.pem"));
   expect(other.err).toContain("not-endorsed");
-  const huge = await command("receipt", "verify", join(data, "ledger", "ledger_1"), ...service);
+  const huge = await command("verify", join(data, "ledger", "ledger_1"), ...service);
   expect(huge.err).toContain("is not valid");
 });
 
@@ -177,7 +171,7 @@ test("a ledger that is signed in COSE form alone verifies, and so does its recei
   await writeFile(pem, coseOnlyPem);
   const verified = await command("ledger", "verify", folder, "--service-cert", pem, "--contains", receipt);
   expect([verified.code, verified.out.join("\n")]).toEqual([0, expect.stringContaining("1 signature")]);
-  expect(await command("receipt", "verify", receipt, "--service-cert", pem)).toMatchObject({ code: 0, err: "" });
+  expect(await command("verify", receipt, "--service-cert", pem)).toMatchObject({ code: 0, err: "" });
   expect((await command("ledger", "show", folder)).out).toContainEqual(
     expect.stringMatching(/^2\.3 .* by the service$/),
   );

@@ -83,12 +83,9 @@ const COMMANDS = [
   "proof state",
   "proof export",
   "proof file",
-  "proof verify",
   "receipt get",
-  "receipt verify",
   "checkpoint publish",
   "checkpoint prove",
-  "checkpoint verify",
   "witness",
   "quote verify",
   "attestation show",
@@ -161,10 +158,10 @@ test.each([
   [["proof", "get", "--endpoint", "https://127.0.0.1/k/history"]],
   [["proof", "get", "k", "--force"]],
   [["proof", "export", "--from", "2025-02-01", "--to", "2025-01-31", "--out", "o"]],
-  [["proof", "verify", "p", "--checkpoints", "log"]],
-  [["proof", "verify", "p", "--max-age", "1h"]],
+  [["verify", "p", "--checkpoints", "log"]],
+  [["verify", "p", "--max-age", "1h"]],
 ])("%j is wrong usage", async (words) => {
-  const service = ["history", "member", "ballot", "get", "proof"].includes(words[0] ?? "")
+  const service = ["history", "member", "ballot", "get", "verify"].includes(words[0] ?? "")
     ? ["--service-cert", join(dir, "service.pem")]
     : [];
   const ended = await command([...words, ...service]);
@@ -208,14 +205,10 @@ test.each<[string, () => string[], string]>([
     () => ["receipt", "get", "https://127.0.0.1:1", "2.1"],
     "--service-cert is missing",
   ],
-  [
-    "a missing receipt",
-    () => ["receipt", "verify", join(dir, "none"), "--service-cert", join(dir, "service.pem")],
-    "none",
-  ],
+  ["a missing receipt", () => ["verify", join(dir, "none"), "--service-cert", join(dir, "service.pem")], "none"],
   [
     "text instead of a receipt",
-    () => ["receipt", "verify", join(dir, "text.pem"), "--service-cert", join(dir, "service.pem")],
+    () => ["verify", join(dir, "text.pem"), "--service-cert", join(dir, "service.pem")],
     "malformed",
   ],
   [

@@ -113,7 +113,7 @@ test("a witness catches a cut-off end and a fork, although the operators put bac
   const { policy, kill } = await witness(key);
   const verify = async (log: string, receipt: string) => {
     const proof = await save("proof", await ok("checkpoint", "prove", at(log), receipt, ...real.cert));
-    return command(["checkpoint", "verify", proof, ...policy, ...real.cert, "--max-age", "1h", "--json"]);
+    return command(["verify", proof, ...policy, ...real.cert, "--max-age", "1h", "--json"]);
   };
 
   const refusal = (part: string) => ({ code: 1, stderr: expect.stringContaining(part) });
@@ -136,7 +136,7 @@ test("a witness catches a cut-off end and a fork, although the operators put bac
   expect((await forked.kill()).stderr.match(/it has seen another history/g)).toHaveLength(1);
 
   // Both histories have valid receipts, but only one has proofs.
-  await ok("receipt", "verify", unpaid, ...real.cert);
+  await ok("verify", unpaid, ...real.cert);
   expect(await verify("old-log", unpaid)).toMatchObject({ code: 1, err: expect.stringContaining("(no-quorum)") });
   const later = await real.put("later");
   await publish("real", "real", ...policy);
@@ -200,9 +200,7 @@ test("three copied nodes: a kept root, --contains and a witness each catch the f
     await expect(node.auditor(saved).check()).rejects.toMatchObject({ code: "cut-off" });
     await prove(node, "unpaid", 20);
     await expect(node.auditor(saved).check()).rejects.toMatchObject({ code: "forked" });
-    expect(await command(["proof", "verify", at("paid.json"), "--with", node.apiUrl, ...trust])).toEqual(
-      fails(/is forked/),
-    );
+    expect(await command(["verify", at("paid.json"), "--with", node.apiUrl, ...trust])).toEqual(fails(/is forked/));
   });
   expect((await command(publishArgs("old", "old0", ...policy))).err).toContain("it has seen another history");
 
@@ -211,9 +209,9 @@ test("three copied nodes: a kept root, --contains and a witness each catch the f
   await publish("real", "real0", ...policy);
   for (const form of ["json", "html"]) {
     const verify = (name: string, log: string) =>
-      command(["proof", "verify", at(`${name}.${form}`), ...trust, ...policy, "--checkpoints", at(log), "--json"]);
+      command(["verify", at(`${name}.${form}`), ...trust, ...policy, "--checkpoints", at(log), "--json"]);
     expect(await contains("old0", `paid.${form}`)).toEqual(fails(/the ledger is forked/));
-    await ok("proof", "verify", at(`unpaid.${form}`), ...trust);
+    await ok("verify", at(`unpaid.${form}`), ...trust);
     expect(await verify("unpaid", "old-log")).toEqual(fails(/no-quorum/));
     expect(await verify("unpaid", "real-log")).toEqual(fails(/have seen another history/));
     const { out } = await verify("paid", "real-log");
@@ -287,7 +285,7 @@ test("Go's sumdb accepts the checkpoints, tiles and proofs of a publisher that w
     );
   });
   const proof = await ok("checkpoint", "prove", `http://${host}/`, receipt, ...cert);
-  await ok("checkpoint", "verify", await save("saved", `\ufeff${proof.replaceAll("\n", "\r\n")}`), ...policy, ...cert);
+  await ok("verify", await save("saved", `\ufeff${proof.replaceAll("\n", "\r\n")}`), ...policy, ...cert);
 
   need("go");
   const env = {
@@ -302,7 +300,7 @@ test("Go's sumdb accepts the checkpoints, tiles and proofs of a publisher that w
   await promisify(execFile)("go", ["build", "-o", at("check-log"), source], { env });
   const check = async (text: string) =>
     spawnSync(at("check-log"), [older.key, at("p-log"), at("older"), await save("proof", text)], { encoding: "utf8" });
-  const { leaf } = JSON.parse(await ok("receipt", "verify", receipt, ...cert, "--json"));
+  const { leaf } = JSON.parse(await ok("verify", receipt, ...cert, "--json"));
   const stdout = `${older.size} ${size} ${Buffer.from(leaf, "hex").toString("base64")}\n`;
   expect(await check(proof)).toMatchObject({ status: 0, stdout, stderr: "" });
   expect(await check(proof.replace(/^index \d+/m, "index 0"))).toMatchObject({ status: 1 });

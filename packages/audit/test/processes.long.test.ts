@@ -218,12 +218,8 @@ describe("with a real server", () => {
     // Only a ledger that reaches beyond the end of the file can confirm it.
     await audit.record({ what: "export" });
     await audit.flush();
-    expect(await sealane("proof", "verify", at("audit.html"))).toMatch(
-      /^The period is complete: [\d,]+ events, 2,200 erased/,
-    );
-    expect(
-      (await sealane("proof", "verify", at("audit.html"), "--list")).match(/" erased by "owner" at /g),
-    ).toHaveLength(2_200);
+    expect(await sealane("verify", at("audit.html"))).toMatch(/^The period is complete: [\d,]+ events, 2,200 erased/);
+    expect((await sealane("verify", at("audit.html"), "--list")).match(/" erased by "owner" at /g)).toHaveLength(2_200);
 
     const live = at(`node${nodes.findIndex(({ running }) => running.child.signalCode === null)}`);
     await sealane("backup", at("backup"), "--data-dir", live);
@@ -231,7 +227,7 @@ describe("with a real server", () => {
     const share = ["--encryption-key", at("node0/member0.encryption.private.pem")];
     await sealane("ledger", "recover-secrets", live, ...share, "--out", at("secrets.json"));
     const withLedger = ["--with", live, "--secrets", at("secrets.json")];
-    expect(await sealane("proof", "verify", at("audit.html"), ...withLedger)).toContain("is complete");
+    expect(await sealane("verify", at("audit.html"), ...withLedger)).toContain("is complete");
     const texts = [await sealane("ledger", "show", live, "--secrets", at("secrets.json"))];
     expect(texts[0]).toContain("audit.notices");
     const dump = ["-h", String(fieldsOf(connection).host), "-U", "owner", "postgres"];

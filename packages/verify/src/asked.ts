@@ -1,5 +1,6 @@
 /** Compares what a file is about with what its reader has asked for. */
 import { equalBytes, formatTxId, shellWord, utf8 } from "@sealane/wire";
+import type { AuditFacts } from "./audit-file/events.js";
 import { keyText } from "./describe/events.js";
 import { iso } from "./describe/words.js";
 import { keyDifference } from "./keys/asked-key.js";
@@ -32,6 +33,7 @@ export interface Asked {
   readonly log?: string | undefined;
   /** The one table of that log. If you ask for anything, a missing table means the whole log. */
   readonly table?: string | undefined;
+  /** If you give `until`, a missing `since` means the beginning of the ledger, or of the table. */
   readonly since?: number | undefined;
   /** The first time that is not part of the period. */
   readonly until?: number | undefined;
@@ -94,6 +96,14 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
         : "";
     throw new ReceiptError("other-question", `${has}, but you asked for ${shown(wanted)}${how}`);
   }
+  if (finding.kind === "audit-file" && given.until !== undefined && given.since === undefined)
+    requireBeginning(finding.facts);
+}
+
+function requireBeginning({ since, began = 0, events }: AuditFacts): void {
+  if (since <= (events === undefined ? began : (events.watchedSince ?? 0))) return;
+  const what = `its start is ${iso(since)}, but an end alone asks for everything from the beginning`;
+  throw new ReceiptError("other-question", `${what}. If you mean that start, give it with --from, or "since"`);
 }
 
 function requireRow(row: string | null | undefined, values: readonly string[]): void {

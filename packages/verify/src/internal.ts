@@ -27,7 +27,6 @@ export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys
 export { doubtOf, firstCodecOf, readingOf, type ShownChange } from "./keys/reading.js";
 export { type KeyPart, namedBytes, typedBytes, typedText } from "./keys/typed-key.js";
 export { kindName, mishapOf } from "./kinds.js";
-export { unansweredOf } from "./level.js";
 export { EXPORT_FORMAT_4, formatWithCodecs, STATE_FORMAT_3 } from "./proof/document.js";
 export { isBroken, looksLikeEvent } from "./proof/numbering.js";
 export { openRecoveries } from "./proof/open-recoveries.js";

@@ -90,6 +90,17 @@ test("Python reads a day as the command does, and refuses another question", () 
   expect([found[0].rows, found[2].change]).toEqual([[row], row]);
 });
 
+test("in both verifiers, an end without a start asks for everything from the beginning", async () => {
+  const march = examples[2].file;
+  const until = Date.UTC(2026, 3, 1);
+  const verdicts = [
+    await verify(march, { serviceCertificate, asked: { until } }),
+    ...inPython([[march, "--to", "2026-03-31"]]),
+  ];
+  const reason = expect.stringMatching(/its start is 2026-03-01.*--from/);
+  expect(verdicts).toMatchObject(Array(2).fill({ result: "refused", reason }));
+});
+
 test("the proof of version 3 answers only its own question", async () => {
   const [file, certificate] = [blockOf("A proof of version 3"), blockOf("The certificate of that ledger")];
   const questions = [{ map: "orders", key: "8" }, { map: "orders", key: '"8"' }, { key: "8" }];

@@ -85,7 +85,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
       const [, url] = await start(`sealane start --data-dir audited ${ANY_PORT}`, user)(/clients: +(\S+)/);
       const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "audited/service.pem" } };
       await sh("sealane put invoice-1 100 && sealane proof export --from 2020-01-01 --out audit.html", operator);
-      expect(await sh("sealane proof verify audit.html", operator)).toContain("1 change");
+      expect(await sh("sealane verify audit.html", operator)).toContain("1 change");
       const browser = await chromium.launch(launch);
       onTestFinished(() => browser.close());
       const page = await browser.newPage({ offline: true });

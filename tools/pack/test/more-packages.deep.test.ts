@@ -59,7 +59,7 @@ test("the program of sealane/operate backs up to S3, publishes a log and runs a 
     `contains the history up to ${txId}`,
   );
   await sh("sealane checkpoint prove public/log receipt.json > proof", operator);
-  expect(await sh("sealane checkpoint verify proof --policy policy.txt", operator)).toContain("witness auditor:");
+  expect(await sh("sealane verify proof --policy policy.txt", operator)).toContain("witness auditor:");
 });
 
 test("single packages install, and an application uses them or `sealane` beside them", async () => {

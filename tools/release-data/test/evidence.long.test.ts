@@ -52,7 +52,7 @@ describe.each(RELEASES.filter(hasProofs))("%s", (release) => {
     // The auditor's policy is still the one from that release.
     const kept = ["--policy", "policy.txt"];
     await writeFile(at("new.tlog-proof"), await command.run("checkpoint", "prove", "log", "new.json", ...current));
-    await command.run("checkpoint", "verify", "new.tlog-proof", ...kept, ...current);
-    await command.run("proof", "verify", "value.json", ...kept, "--checkpoints", "log", "--service-cert", "former.pem");
+    await command.run("verify", "new.tlog-proof", ...kept, ...current);
+    await command.run("verify", "value.json", ...kept, "--checkpoints", "log", "--service-cert", "former.pem");
   });
 });

@@ -1,4 +1,5 @@
 /** Runs today's command in the test's process, which saves the start of a process for each call. */
+import { fieldsOf } from "@sealane/wire";
 import { expect } from "vitest";
 import { command } from "../../../apps/cli/test/fake-io.js";
 import { Command, type Verdict } from "../src/programs.js";
@@ -31,6 +32,22 @@ export function todayIn(dir: string): Command {
 export const HERE = todayIn(".");
 
 /**
+ * Some verdicts are of the commands that `sealane verify` has replaced. Those let some files with
+ * limits pass, and had other names for the facts of a receipt.
+ */
+function ofVerify(verdict: Verdict): Verdict {
+  const [group, name, ...rest] = verdict.args;
+  if (name !== "verify" || group === "ledger") return verdict;
+  const args = [name, ...rest];
+  const [first, ...rows] = verdict.lines;
+  if (first === undefined) return { ...verdict, args, lines: [{ ok: false }] };
+  const { hasOwnViewer: _, file: __, ...facts } = fieldsOf(first);
+  const ok = verdict.exitCode === 0 && facts.ok !== false && facts.standing !== "former";
+  const kept = group === "proof" ? facts : group === "receipt" ? { standing: facts.standing } : { leaf: facts.leaf };
+  return { args, exitCode: ok ? 0 : 1, lines: [{ ...kept, ok }, ...rows] };
+}
+
+/**
  * Today's command gives each file the exit code and the facts that the release gave it.
  * @param newLimits - Returns a part of each limit that a verdict has gained since.
  */
@@ -40,7 +57,7 @@ export async function expectVerdicts(
   newLimits: (verdict: Verdict) => readonly string[] = () => [],
 ): Promise<void> {
   expect(verdicts).not.toEqual([]);
-  for (const verdict of verdicts) {
+  for (const verdict of verdicts.map(ofVerify)) {
     // A cosignature grows older.
     const lasting = JSON.parse(JSON.stringify(verdict, (name, value) => (name === "ageSeconds" ? undefined : value)));
     const today = await todayIn(dir).verdict(...verdict.args);

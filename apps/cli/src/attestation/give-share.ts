@@ -26,6 +26,10 @@ export interface ShareFlags extends Pick<SignerOptions, "memberKey" | "member" |
 export async function giveShare(io: Io, flags: ShareFlags): Promise<void> {
   const { url, timeout } = flags;
   const encryptionKey = flags.preview === true ? undefined : requireKeys(flags);
+  if (flags.preview !== true && flags.root === undefined && flags.contains === undefined) {
+    const how = "Give --contains with your newest receipt or proof, or --root with the root that --preview shows";
+    throw usageError(`the node could have an old ledger, with the members and rules of its time. ${how}`);
+  }
   const policy = await readPolicyFile(flags.attested);
   const pem = await readServicePem(flags.serviceCert);
   const { nodeId, json } = await ask({ url, timeout }, "/node/recovery");

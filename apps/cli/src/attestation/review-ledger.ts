@@ -4,7 +4,7 @@
  */
 import { serviceIdOf } from "@sealane/console/wording";
 import { findReceipt, type RootAt } from "@sealane/ledger/recovery";
-import { errorCode, fromHex, parseTxId } from "@sealane/wire";
+import { fromHex, parseTxId } from "@sealane/wire";
 import { parseRecoveryLedger, parseRecoveryRoot, type RecoveryLedger } from "@sealane/wire/api";
 import { CliError, usageError } from "../cli-error.js";
 import { listOf, memberLines } from "../governance/lists.js";
@@ -20,8 +20,6 @@ export interface LedgerDemands {
   readonly root?: string;
 }
 
-const TOO_OLD = "this node runs a release that cannot show its ledger";
-
 /**
  * @param node - Its quote must be checked.
  * @param pem - The member's own certificate of the service.
@@ -31,12 +29,7 @@ export async function reviewLedger(io: Io, node: RecoveringNode, pem: string, de
   const { preview = false, contains = [] } = demands;
   const root = demands.root?.toLowerCase();
   if (root !== undefined && !/^[0-9a-f]{64}$/.test(root)) throw usageError("--root takes 64 hex digits");
-  const isDemanded = root !== undefined || contains.length > 0;
-  const ledger = await ledgerOf(node);
-  if (ledger === undefined) {
-    if (preview || isDemanded) throw new CliError(`${TOO_OLD}, so it gets no share. Recover with a newer release`);
-    return io.warnLine(`sealane: ${TOO_OLD}, which may be an old one.`);
-  }
+  const ledger = parseRecoveryLedger((await ask(node, "/node/recovery/ledger")).json);
   // Scripts read stdout, so only a preview prints there.
   const show = async (line: string): Promise<unknown> => (preview ? io.printLine(line) : io.warnLine(line));
   for (const line of ledgerLines(ledger)) await show(line);
@@ -44,17 +37,6 @@ export async function reviewLedger(io: Io, node: RecoveringNode, pem: string, de
     throw new CliError("this ledger has another root than --root, so the node gets no share. Look at it again");
   for (const path of contains) await show(await requireReceipt(node, ledger, pem, path));
   if (preview) await show(`no share was given. To give it for exactly this ledger, add --root ${ledger.root}`);
-  else if (!isDemanded) io.warnLine("sealane: this may be an old ledger. Only --contains or --root would refuse one.");
-}
-
-/** @returns undefined for a node of release 0.3.0, which answers so to any route that it lacks. */
-async function ledgerOf(node: RecoveringNode): Promise<RecoveryLedger | undefined> {
-  try {
-    return parseRecoveryLedger((await ask(node, "/node/recovery/ledger")).json);
-  } catch (error) {
-    if (error instanceof CliError && errorCode(error.cause) === "not-trusted") return undefined;
-    throw error;
-  }
 }
 
 /** @returns a line that says what the ledger contains. */

@@ -70,10 +70,11 @@ export function addAttestation(program: Command, io: Io): void {
     description:
       "Give your share of the ledger secrets to a node that `sealane recover` or `sealane restore` has started. The command first checks " +
       "the node's quote against your own values, and shows the ledger's last transaction, rules and members. The share goes only to the key in that quote. " +
-      "Without --root and --contains, the command warns, and accepts any ledger of that service, however old.",
+      "It needs --root or --contains, so that an old ledger gets no share.",
     example:
       "attestation give-share --url https://10.0.0.1:8001 --attested policy.json \\\n" +
-      "      --service-cert service.pem --member-key alice.pem --encryption-key alice.enc.pem",
+      "      --service-cert service.pem --contains receipt.json \\\n" +
+      "      --member-key alice.pem --encryption-key alice.enc.pem",
   })
     .requiredOption("--url <url>", "the address of that node", nodeUrl)
     .addOption(serviceCertOption("your own copy of the certificate that the service had, in PEM").makeOptionMandatory())

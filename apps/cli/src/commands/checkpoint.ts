@@ -1,6 +1,5 @@
 /** `sealane checkpoint`: shows a ledger to witnesses, and proves that they have seen it. */
 import { type Command, InvalidArgumentError } from "commander";
-import { duration } from "../durations.js";
 import type { Io } from "../io.js";
 import { everyOption } from "../repeats.js";
 import { collect, listenAddress } from "../values.js";
@@ -8,7 +7,6 @@ import type { AuthorityFlags, ByAuthority } from "../witness/authorities.js";
 import { addCommand, onDemand } from "./command.js";
 import { serviceCertOption } from "./service-options.js";
 
-export const AGE_S_MAX = 3_650 * 86_400;
 const PUBLISH_EXAMPLE = "checkpoint publish ./log --ledger ./node0 --state-dir ./publisher --origin example.com/deeds";
 
 /** The rules are in docs/spec/witnesses.md §5 and §11. */
@@ -78,25 +76,6 @@ export function addCheckpoint(program: Command, io: Io): void {
     .argument("<receipt>", "the file with the receipt")
     .addOption(serviceCert().makeOptionMandatory())
     .action(onDemand(io, async () => (await import("../witness/proofs.js")).prove));
-
-  addCommand(checkpoint, "verify", {
-    summary: "check that a quorum of witnesses has seen a transaction",
-    hidden: true,
-    description:
-      "Deprecated: use `sealane verify --policy`. Check a proof without a network: its receipt, its place in the log, and the signatures that your policy demands.",
-    example: "checkpoint verify receipt.tlog-proof --policy policy.txt --service-cert service.pem",
-  })
-    .argument("<file>", "the proof")
-    .requiredOption("--policy <file>", "the log and the witnesses that you trust, and how many must have signed")
-    .addOption(serviceCert().makeOptionMandatory())
-    .option(
-      "--max-age <duration>",
-      "demand that a quorum has signed within this time, such as 1h",
-      duration(1, AGE_S_MAX, "s"),
-    )
-    .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction")
-    .option("--json", "print the result as one JSON line")
-    .action(onDemand(io, async () => (await import("../witness/proofs.js")).verify));
 }
 
 /** Parses a flag that belongs to the last `--timestamp` before it, or else to the first one. */

@@ -19,7 +19,7 @@ export function addLedger(program: Command, io: Io): void {
     summary: "check every entry and signature",
     description:
       "Check every entry, the Merkle tree, every signature and every snapshot of a ledger. If something is wrong, the command names the " +
-      "first bad entry. If the oldest entries were archived, it starts at the oldest snapshot. In an attested service, it also checks the quote of each node.",
+      "first bad entry. It reads the archives of a node too, and fails if an entry is missing. In an attested service, it also checks the quote of each node.",
     example: "ledger verify ./node0 --service-cert service.pem",
   })
     .argument("<dir>", DIRECTORY)
@@ -30,6 +30,7 @@ export function addLedger(program: Command, io: Io): void {
       "fail if the ledger is forked or cut off before this receipt, proof or report; repeat it for several",
       paths,
     )
+    .option("--starts-at <seqno>", "accept a ledger that lacks the entries before this one", seqno)
     .option("--json", "print the result as one JSON line")
     .action(onDemand(io, async () => (await import("../ledger/verify.js")).verify));
 

@@ -14,13 +14,11 @@ import { withRecordFlags } from "../served-log/with-own-log.js";
 import { instant, since, until } from "../times.js";
 import { recordKey } from "../values.js";
 import { addCommand } from "./command.js";
-import { addUserOptions, serviceCertOption } from "./service-options.js";
+import { addUserOptions } from "./service-options.js";
 import { addSubject, atOption, endpointPath, mapOption, subjectOf } from "./subject.js";
-import { addCheckOptions, checkFlagsOf } from "./verify.js";
 
 const FORCE = "replace the file of --out if it exists, once the new one has passed its checks";
-const LIMITS =
-  "If the proof has a limit, the command only warns. With --record, --callers or --policy, it exits with 1.";
+const LIMITS = "If the proof has a limit, the command writes it, and exits with 1.";
 const example = (...lines: readonly string[]) => lines.map((line) => `proof ${line} --service-cert service.pem`);
 const verifying = (line: string): string => `verify ${line} --service-cert service.pem`;
 
@@ -118,21 +116,5 @@ export function addProof(program: Command, io: Io): void {
   addUserOptions(addRecordOptions(file)).action(async (path: string, flags: FileFlags) => {
     const { proveFile } = await import("../proof/file.js");
     await withRecordFlags(file, io, (more) => proveFile(io, path, flags, more));
-  });
-
-  const verify = addCommand(proof, "verify", {
-    summary: "verify a proof or a report",
-    hidden: true,
-    description:
-      "Deprecated: use `sealane verify`, which exits with 0 only if every part is proven. Verify a proof or a report, " +
-      "and print what it shows. For some files with limits, the exit code is 0 as in release 0.3.0.",
-    example: example("verify proof.json", "verify audit.html --list"),
-  })
-    .argument("<proof>", "the proof, or the file of `sealane proof export`")
-    .addOption(serviceCertOption("the current certificate of the service (PEM)").makeOptionMandatory());
-  addCheckOptions(verify).action(async (path: string) => {
-    const flags = checkFlagsOf(verify);
-    const { verifyProofFile } = await import("../proof/verify.js");
-    await verifyProofFile(io, path, flags);
   });
 }

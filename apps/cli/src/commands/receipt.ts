@@ -5,7 +5,6 @@ import type { Command } from "commander";
 import { usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import type { GetReceiptFlags } from "../receipt/get.js";
-import type { VerifyReceiptFlags } from "../receipt/verify.js";
 import { nodeUrl, txId } from "../values.js";
 import { addCommand } from "./command.js";
 import { attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
@@ -52,30 +51,6 @@ export function addReceipt(program: Command, io: Io): void {
       }
       const { getReceipt } = await import("../receipt/get.js");
       await getReceipt(io, from, transaction, flags);
-    });
-
-  addCommand(receipt, "verify", {
-    summary: "verify a receipt",
-    hidden: true,
-    description:
-      "Deprecated: use `sealane verify`. Verify a receipt and print what it proves. The file may hold JSON, or the COSE form as bytes or in base64. Expired certificates are accepted.",
-    example: "receipt verify receipt.json --service-cert service.pem",
-  })
-    .argument("<file>", "the receipt")
-    .addOption(
-      serviceCertOption("the certificate of the service that committed the transaction (PEM)").makeOptionMandatory(),
-    )
-    .option("--claims <file>", "check that the application claimed exactly these bytes in the transaction")
-    .option(
-      "--with <source>",
-      "check a receipt of any age with the current certificate, using a node's https address, a ledger directory, a consistency receipt or a chain of identities",
-    )
-    .addOption(attestedOption())
-    .addOption(timeoutOption("with a node: give up after this time"))
-    .option("--json", "print each step of the proof, as one JSON line")
-    .action(async (file: string, flags: VerifyReceiptFlags) => {
-      const { verifyReceiptFile } = await import("../receipt/verify.js");
-      await verifyReceiptFile(io, file, flags.with === undefined ? flags : { ...flags, url: addressIn(flags.with) });
     });
 }
 

@@ -13,7 +13,7 @@ import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { CliError, usageError } from "../cli-error.js";
 import type { Input } from "../inputs.js";
 import type { Io } from "../io.js";
-import { txId } from "../values.js";
+import { txId, wholeNumber } from "../values.js";
 import { hasKeeperFlags } from "./keeper-flags.js";
 import { inputOf } from "./node-checks.js";
 import { addNodeOptions } from "./node-options.js";
@@ -27,6 +27,7 @@ interface RestoreFlags extends NodeFlags {
   readonly key?: readonly string[];
   readonly secrets?: string;
   readonly to?: TxId;
+  readonly startsAt?: number;
   readonly dryRun?: boolean;
   /** The older name of `dryRun`. */
   readonly preview?: boolean;
@@ -71,7 +72,12 @@ export function addRestore(program: Command, io: Io): void {
       txId,
     )
     .option("--embedded", "make a folder for `open`, also without a recovery file")
-    .option("--dry-run", "only check the backup, and say what will be lost")
+    .option("--dry-run", "only check the backup, and say what will be lost; this fails if the backup lacks entries")
+    .option(
+      "--starts-at <seqno>",
+      "with --dry-run: accept a backup that lacks the entries before this one",
+      wholeNumber(1, Number.MAX_SAFE_INTEGER),
+    )
     .addOption(new Option("--preview", "the older name of --dry-run").hideHelp())
     .addHelpText("after", "\nExample:\n  $ sealane restore /mnt/backup --key recovery-key.pem --data-dir ledger")
     .action((place: string, flags: RestoreFlags) => restoreNode(io, place, flags));
@@ -89,6 +95,8 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const hasTarget = flags.dataDir !== undefined;
   if (!hasTarget && dryRun !== true && preview !== true)
     throw usageError('--data-dir <dir> is missing. Run "sealane restore --help" for an example');
+  if (flags.startsAt !== undefined && dryRun !== true && preview !== true)
+    throw usageError("--starts-at needs --dry-run");
   if (hasTarget && `${resolve(flags.dataDir)}${sep}`.startsWith(`${resolve(place)}${sep}`) && key.length > 0)
     throw usageError("--data-dir lies in the backup, which would then have the keys that open it. Choose another one");
   const hasPorts = (flags.attestation ?? flags.api ?? flags.node) !== undefined;
@@ -114,17 +122,15 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const nodeFlags = isFolder ? flags : await keepingGate(io, flags, service, parts !== undefined);
   // The place may be the directory of a node.
   const { knownLoss, unknownLoss } = await import("../ledger/recovery-plan.js");
-  const lost =
-    flags.attestation === undefined
-      ? [...(await unknownLoss(place)), ...(await knownLoss(place, service.plan.backedUp))]
-      : [];
+  const later = flags.attestation === undefined ? await knownLoss(place, service.plan.backedUp) : [];
+  const lost = flags.attestation === undefined ? [...(await unknownLoss(place)), ...later] : [];
   for (const line of [...lines(service.plan, to, isFolder), ...lost]) {
     // With --json, stdout has only the line that describes the node.
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);
   }
   if (dryRun === true && hasTarget) await requireUnused(flags.dataDir, isFolder);
-  if (dryRun === true || preview === true) return;
+  if (dryRun === true || preview === true) return requireWhole(service.plan, later.length > 0, flags);
   if (!isFolder) return runNode(io, nodeFlags, async () => service);
   const { CERTIFICATES_FILE, restoreFolder } = await import("../ledger/restore-folder.js");
   const wasServed = await restoreFolder(flags.dataDir, service, parts, services);
@@ -210,6 +216,15 @@ async function verifyBackup({ backup, plan, type: _, ledgerSecrets, ...certifica
   const { nativeSuite: suite } = await import("../inputs.js");
   const secrets = new LedgerSecrets(ledgerSecrets);
   await restoreLedger(backup, backupDirectory("unused"), plan, { suite, ...certificates, secrets, dryRun: true });
+}
+
+/** @param lacksEnd - Whether the node in that directory has heard of later commits. */
+function requireWhole({ startsAt = 1, last }: RestorePlan, lacksEnd: boolean, accepted: RestoreFlags): void {
+  const advice = "Use another backup, or accept that with";
+  if (startsAt > (accepted.startsAt ?? 1))
+    throw new CliError(`the backup lacks the entries 1 to ${startsAt - 1}. ${advice} --starts-at ${startsAt}`);
+  if (lacksEnd && accepted.to === undefined)
+    throw new CliError(`the backup lacks committed entries at its end. ${advice} --to ${formatTxId(last)}`);
 }
 
 /** Only a restore itself can tell whether files in its target are those of an interrupted one. */

@@ -1,4 +1,4 @@
-/** `sealane verify`: says what a file proves. `sealane proof verify` shares most of its flags. */
+/** `sealane verify`: says what a file proves. */
 
 import { existsSync, statSync } from "node:fs";
 import type { Level } from "@sealane/verify";
@@ -11,12 +11,12 @@ import type { Io } from "../io.js";
 import { variableOf } from "../settings.js";
 import { since, until } from "../times.js";
 import { requireKey } from "../values.js";
-import { AGE_S_MAX } from "./checkpoint.js";
 import { addCommand } from "./command.js";
 import { addressIn } from "./receipt.js";
 import { addCredentialOptions, attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
 import { atOption, endpointPath } from "./subject.js";
 
+const AGE_S_MAX = 3_650 * 86_400;
 /** Every file that passes has one of these, so nobody needs to demand `unconfirmed`. */
 const DEMANDS: readonly Level[] = ["asserted", "recorded", "witnessed"];
 const QUESTION = ["--key", "--map", "--prefix", "--log", "--table", "--from", "--to", "--at"];
@@ -27,8 +27,8 @@ const DESCRIPTION = [
     "--json is true, only if every part of the file is proven and meets all your demands. A genuine file with a " +
     'limit exits with 1. The level "asserted" passes unless you give --level or --policy.',
   "A genuine file may be about another key or time, so say what you asked for. Once you do, a file for a prefix " +
-    "needs --prefix, a file for one table needs --table, and a file for one row needs --table and --key. A time " +
-    "that you leave out is not checked, so give both --from and --to, or --at. A date means that whole day in " +
+    "needs --prefix, a file for one table needs --table, and a file for one row needs --table and --key. Without " +
+    "--from, --to demands a period from the beginning. Without --to, the end is not checked. A date means that whole day in " +
     "UTC. A time needs its zone. These flags count only on the command line.",
   "Type the key itself, without the quotes and escapes that the output adds. If a migration has changed the " +
     "codec of the keys, ask for the times before and after it, or for the whole map. For a codec of your own, " +
@@ -85,7 +85,7 @@ export function addVerify(program: Command, io: Io): void {
   }
   addCheckOptions(command).action(async (path: string) => {
     const acceptedRecoveries = acceptedRecoveriesOf(command, io);
-    const flags = { ...checkFlagsOf(command), acceptedRecoveries, question: questionOf(command, io, keys) };
+    const flags = { ...checkFlagsOf(command), acceptedRecoveries, question: questionOf(command, keys) };
     if (flags.level === "witnessed" && flags.policy === undefined)
       throw usageError("--level witnessed needs --policy, which names the witnesses that you trust");
     const { verifyFile } = await import("../evidence/verify.js");
@@ -93,7 +93,7 @@ export function addVerify(program: Command, io: Io): void {
   });
 }
 
-export function addCheckOptions(command: Command): Command {
+function addCheckOptions(command: Command): Command {
   command.on("option:service-cert", (path: string) =>
     command.setOptionValue("serviceCerts", [...(command.getOptionValue("serviceCerts") ?? []), path]),
   );
@@ -137,7 +137,7 @@ export function addCheckOptions(command: Command): Command {
 }
 
 /** @throws {CliError} for flags of `addCheckOptions` that do not go together. */
-export function checkFlagsOf(command: Command): JudgeFlags {
+function checkFlagsOf(command: Command): JudgeFlags {
   const flags = command.opts<JudgeFlags>();
   const isTyped = (name: string): boolean => command.getOptionValueSource(name) === "cli";
   // The name may be a pipe. `output.ts` says why that needs `bigint`.
@@ -161,11 +161,10 @@ function givenTwice(flag: string): Error {
 }
 
 /** Only typed flags count. A forgotten `SEALANE_PREFIX` must not let a part pass for the whole. */
-function questionOf(command: Command, io: Io, keys: readonly string[]): Question | undefined {
+function questionOf(command: Command, keys: readonly string[]): Question | undefined {
   for (const option of command.options.filter(({ long = "" }) => QUESTION.includes(long))) {
-    if (command.getOptionValueSource(option.attributeName()) !== "config") continue;
-    io.warnLine(`sealane: ${variableOf(option)} does not count here. To demand it, type ${option.long}.`);
-    command.setOptionValue(option.attributeName(), undefined);
+    if (command.getOptionValueSource(option.attributeName()) === "config")
+      throw usageError(`${variableOf(option)} does not count here. Type ${option.long}, or remove that variable`);
   }
   type Flags = Pick<Question, "map" | "prefix" | "log" | "table"> & {
     from?: Date;

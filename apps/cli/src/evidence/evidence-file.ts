@@ -49,7 +49,7 @@ export function isProofOfValues({ kind }: EvidenceFile): boolean {
  * @param instead - What to do if the file is a proof of values.
  * @throws {CliError} if the file cannot be read, is empty, or is such a proof.
  */
-export async function openReceipt(path: string, instead = "Use `sealane verify`"): Promise<EvidenceFile> {
+export async function openReceipt(path: string, instead: string): Promise<EvidenceFile> {
   const file = await openEvidence(path, "a receipt");
   if (file.kind === undefined || !isProofOfValues(file)) return file;
   throw new CliError(`"${path}" is ${kindName(file.kind)}, not a receipt. ${instead}`);

@@ -1,4 +1,4 @@
-/** Turns the flags of a command into demands on a file. Every command that verifies calls this. */
+/** Turns the flags of a command into demands on a file. */
 import { isOwnViewer } from "@sealane/receipt/audit";
 import { type Kind, type Level, ReceiptError, type VerifyOptions } from "@sealane/verify";
 import { kindName, refusedFor } from "@sealane/verify/internal";
@@ -42,18 +42,9 @@ const FITTING: readonly (readonly [flag: "list" | "details" | "claims" | "with" 
     ["policy", ["receipt", "proof", "audit-file", "witness-proof", "checkpoint"]],
   ];
 
-/**
- * @param kinds - Default: all.
- * @throws {Refusal} unless the file is valid and meets the demands, {CliError} for a wrong flag.
- */
-export async function judgeFile<K extends Kind = Kind>(
-  io: Io,
-  file: EvidenceFile,
-  flags: JudgeFlags,
-  kinds?: readonly K[],
-): Promise<Checked<K>> {
-  // The verifier refuses a file of another kind, and says which it is.
-  if (kinds?.some((kind) => kind === file.kind) ?? true) requireFitting(file, flags);
+/** @throws {Refusal} unless the file is valid and meets the demands, {CliError} for a wrong flag. */
+export async function judgeFile(io: Io, file: EvidenceFile, flags: JudgeFlags): Promise<Checked<Kind>> {
+  requireFitting(file, flags);
   if (file.kind === undefined && (flags.serviceCert ?? flags.policy) === undefined) {
     const why = "this is not a receipt, a proof, a report or a checkpoint";
     const verdict = refusedFor(undefined, new ReceiptError("malformed", why));
@@ -65,7 +56,7 @@ export async function judgeFile<K extends Kind = Kind>(
   const shown = file.kind === "audit-file" ? progress(io) : undefined;
   try {
     return await checkFile(file, flags, {
-      ...{ kinds, level, asked, witnesses, claims, timestamps: await timestampsOf(flags) },
+      ...{ level, asked, witnesses, claims, timestamps: await timestampsOf(flags) },
       acceptedRecoveries: flags.acceptedRecoveries,
       details: flags.details || undefined,
       isKnownViewer: isOwnViewer,

@@ -5,7 +5,6 @@ import { isBeforeLedger, isBroken, openRecoveries, timestampProblems } from "@se
 import { recoveryName } from "@sealane/wire/internal";
 import { howToConfirm } from "./check.js";
 
-export const SEE_VERIFY = "`sealane verify` names its limits, and exits with 1 for it";
 const OTHER_LIMIT = "the file is genuine, but it leaves something open. The output says what";
 const FORMER_KEY = "only a former key of the service vouches for this. To confirm it,";
 

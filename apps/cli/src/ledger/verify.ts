@@ -12,23 +12,25 @@ import { findingText, readKeptFile } from "./contains.js";
 import { readLedgerSecrets } from "./secrets.js";
 
 const ARCHIVE_ADVICE = "Put their files back, or fix the paths in archives.json";
-const LOST_ADVICE = "Copy their files back from a backup, or from where you have moved them";
+const LOST_ADVICE = "Copy their files back from a backup, or let a node fetch them from the others";
 
 export interface VerifyOptions {
   readonly secrets?: string;
   readonly serviceCert?: string;
   readonly contains?: readonly string[];
+  readonly startsAt?: number;
   readonly json?: boolean;
 }
 
 /** @throws {CliError} at the first bad entry, or if the ledger lacks the history of a receipt. */
 export async function verify(io: Io, directory: string, flags: VerifyOptions): Promise<void> {
-  const { secrets, serviceCert, contains = [], json } = flags;
+  const { secrets, serviceCert, contains = [], startsAt, json } = flags;
   const receipts: Uint8Array[] = [];
   for (const path of contains) receipts.push(await readKeptFile(path));
   const checked = await checkLedger({
     ledger: directory,
     receipts,
+    startsAt,
     secrets: await readLedgerSecrets(secrets),
     serviceCertificate: serviceCert === undefined ? undefined : await readServicePem(serviceCert),
     verifyQuote: io.attestation?.verifyQuote,
@@ -74,9 +76,10 @@ export function failuresOf(checked: CheckedLedger): string[] {
     const entries = `the entries ${missing.from} to ${firstSeqno - 1}`;
     const [what, advice] =
       missing.folders.length === 0
-        ? [`the node has lost ${entries}, which no archive and no other node has`, LOST_ADVICE]
+        ? [`the ledger lacks ${entries}`, LOST_ADVICE]
         : [`${entries} are in none of the node's archives (${missing.folders.join(", ")})`, ARCHIVE_ADVICE];
-    failures.push(`${what}, so nothing before entry ${firstSeqno} was checked. ${advice}`);
+    const less = `To check only the rest, give \`sealane ledger verify\` the flag --starts-at ${firstSeqno}`;
+    failures.push(`${what}, so nothing before entry ${firstSeqno} was checked. ${advice}. ${less}`);
   }
   if (lostEnd !== undefined) {
     const signed = lastSigned === undefined ? "" : ` The rest is valid, and signed up to ${formatTxId(lastSigned)}.`;
@@ -113,7 +116,7 @@ function resultLines(result: LedgerVerified): string[] {
 function startLines({ firstSeqno, base }: LedgerVerified): string[] {
   if (base === undefined) return [];
   return [
-    `starts with entry ${firstSeqno}: earlier entries are archived or not fetched yet, and were not checked`,
+    `starts with entry ${firstSeqno}: earlier entries are missing, and were not checked`,
     `their result is in ${base.file}, which the service signed`,
   ];
 }

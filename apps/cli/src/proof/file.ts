@@ -9,7 +9,7 @@ import type { ServiceOptions } from "../commands/service-options.js";
 import { nativeSuite, readInput } from "../inputs.js";
 import type { Io } from "../io.js";
 import { explainCallers } from "./callers.js";
-import { reportLimits } from "./get.js";
+import { requireWhole } from "./get.js";
 import { requireFree, writeNewFile } from "./new-file.js";
 import type { RecordFlags } from "./record-options.js";
 import { descriptionLines, descriptionOf } from "./render.js";
@@ -55,7 +55,7 @@ export async function proveFile(io: Io, path: string, flags: FileFlags, more: Re
   );
   const kept = `written to ${visibleText(out)}. Keep it with the file, because nothing else has the salt`;
   await io.printLine([...descriptionLines(description), kept].join("\n"));
-  reportLimits(io, description, more);
+  requireWhole(description);
 }
 
 /** What an interrupted run has left. */

@@ -21,7 +21,7 @@ export interface GetProofFlags extends SubjectFlags {
   readonly force?: boolean;
 }
 
-/** @throws {CliError} also if the proof is written, but lacks what `more` has asked for. */
+/** @throws {CliError} also if the proof is written, but has limits. */
 export async function getProof(
   io: Io,
   subject: Subject,
@@ -51,14 +51,14 @@ export async function getProof(
     if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, target, witnessing), typed);
     await io.printLine([...descriptionLines(description), `written to ${visibleText(target.out)}`].join("\n"));
   }
-  reportLimits(io, description, more);
+  requireWhole(description);
 }
 
-/** Release 0.3.0 gave the exit code 0 for every proof that it wrote. It had none of these flags. */
-export function reportLimits(io: Io, { isWhole }: Description, { record, callers }: RecordFlags): void {
+/** @throws {CliError} if `sealane verify` would fail for the proof. */
+export function requireWhole({ isWhole, parts }: Description): void {
   if (isWhole) return;
-  if (record || callers) throw new CliError("the proof is written, but it has limits. `sealane verify` names them");
-  io.warnLine("sealane: this proof has limits. `sealane verify` names them.");
+  const limits = parts.filter(({ isLimit }) => isLimit).map(({ text }) => text);
+  throw new CliError(["the proof is written, but it has limits.", ...limits].join(" "));
 }
 
 async function ask(

@@ -14,7 +14,7 @@ import {
   verifyLedgerContains,
   verifyStatements,
 } from "@sealane/ledger";
-import { missingFromArchives, readArchiveNote } from "@sealane/ledger/files";
+import { missingFromArchives } from "@sealane/ledger/files";
 import { lastCheckpoint } from "@sealane/ledger/internal";
 import { copyOf, NODE_FILES, PREFIX } from "@sealane/ledger/names/internal";
 import { storedState } from "@sealane/node/files/internal";
@@ -43,6 +43,8 @@ export interface CheckLedgerOptions {
   readonly secrets?: LedgerSecrets | undefined;
   /** The ledger must contain the history of each receipt. `findings` has the result for each. */
   readonly receipts?: readonly (Uint8Array | string)[];
+  /** Accepts a ledger that lacks the entries before this one. Default: it must have them all. */
+  readonly startsAt?: number | undefined;
   /** For tests. By default, only AMD's roots are trusted. */
   readonly verifyQuote?: QuoteVerifier | undefined;
   readonly signal?: AbortSignal;
@@ -67,8 +69,8 @@ export type CheckedLedger =
        */
       readonly timeAheadMs?: number;
       /**
-       * The entries from `from` to before `firstSeqno` are in none of the node's archives. Without
-       * `folders`, the only node of a service has had them, and names no archive.
+       * The ledger lacks the entries from `from` to before `firstSeqno`. `folders` are the archives
+       * that should have them.
        */
       readonly missing?: { readonly from: number; readonly isGap: boolean; readonly folders: readonly string[] };
       /** The node or backup has noted that it had these entries, but its ledger lacks them. */
@@ -83,7 +85,14 @@ export type CheckedLedger =
  * const { ok } = await checkLedger({ ledger: "s3://backups/deeds", serviceCertificate });
  */
 export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedLedger> {
-  requireOptions(options, ["ledger"], ["serviceCertificate", "secrets", "receipts", "verifyQuote", "signal"]);
+  requireOptions(
+    options,
+    ["ledger"],
+    ["serviceCertificate", "secrets", "receipts", "startsAt", "verifyQuote", "signal"],
+  );
+  const { startsAt = 1 } = options;
+  if (!Number.isSafeInteger(startsAt) || startsAt < 1)
+    throw new OperateError("bad-option", "expected the number of an entry", { option: "startsAt" });
   const files = await openLedgerFiles(options.ledger);
   const { ledger: directory } = files.directories;
   const checkpointed = lastCheckpoint(
@@ -97,7 +106,7 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
     const mayRepeat =
       attempt < ATTEMPTS_MAX && committed > 0 && existsSync(join(directory ?? "", "..", NODE_FILES.occupant));
     try {
-      const result = await checkOnce(files, { first: firstOfOnlyNode(state), last: noted }, options);
+      const result = await checkOnce(files, noted, options);
       const changed = result.ok ? await changedSignature(nativeSuite, files.ledger, state) : undefined;
       if (changed !== undefined) return changed;
       const firstBad = "at" in result ? result.at.seqno : (result.lostEnd?.first ?? 0);
@@ -108,18 +117,9 @@ export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedL
   }
 }
 
-/** Only a node with peers can fetch its first entries again. */
-function firstOfOnlyNode(state: Awaited<ReturnType<typeof storedState>>): number | undefined {
-  return state?.hasPeers === false ? state.first : undefined;
-}
-
-/** @param noted - The entries that the node or backup has noted that it had. */
-async function checkOnce(
-  files: LedgerFiles,
-  noted: { readonly first: number | undefined; readonly last: number },
-  options: CheckLedgerOptions,
-): Promise<CheckedLedger> {
-  const { serviceCertificate, secrets, receipts = [], signal } = options;
+/** @param noted - The last entry that the node or backup has noted that it had. */
+async function checkOnce(files: LedgerFiles, noted: number, options: CheckLedgerOptions): Promise<CheckedLedger> {
+  const { serviceCertificate, secrets, receipts = [], startsAt = 1, signal } = options;
   const { ledger, snapshots, directories } = files;
   const source = stoppable(ledger, signal);
   const checks = {
@@ -143,10 +143,9 @@ async function checkOnce(
   const statements = audit && { checked: audit.checked, unchecked: audit.unchecked };
   const quotes = checks.watcher.findings;
   const { findings = [] } = result;
-  const { ledger: directory } = directories;
-  const missing = directory === undefined ? undefined : await missingBefore(result.firstSeqno, directory, noted.first);
+  const missing = result.firstSeqno > startsAt ? await missingBefore(result.firstSeqno, directories.ledger) : undefined;
   const first = (result.lastSigned?.seqno ?? result.firstSeqno - 1) + result.unsigned + 1;
-  const lostEnd = noted.last >= first ? { first, last: noted.last } : undefined;
+  const lostEnd = noted >= first ? { first, last: noted } : undefined;
   const ok = missing === undefined && lostEnd === undefined && findings.every(({ type }) => type === "contained");
   return {
     ...result,
@@ -160,13 +159,9 @@ async function checkOnce(
   };
 }
 
-/** @param had - The first entry that the node has had, unless it can fetch such entries again. */
-async function missingBefore(first: number, directory: string, had = first): ReturnType<typeof missingFromArchives> {
-  // An operator may keep an archive elsewhere, and take its folder out of the note.
-  const from = Math.max(had, (await readArchiveNote(directory)).last + 1);
-  return (
-    (await missingFromArchives(directory, first)) ?? (from < first ? { from, isGap: false, folders: [] } : undefined)
-  );
+async function missingBefore(first: number, directory: string | undefined): ReturnType<typeof missingFromArchives> {
+  const archived = directory === undefined ? undefined : await missingFromArchives(directory, first);
+  return archived ?? { from: 1, isGap: false, folders: [] };
 }
 
 /**

@@ -48,6 +48,8 @@ export interface EventFacts {
   readonly gaps?: readonly Gap[];
   /** The file is only about this table. */
   readonly table?: string;
+  /** When the ledger first heard of that table. A state does not have it. */
+  readonly watchedSince?: number;
   /** It is only about the row with this key, in JSON. Null if no event shows the key. */
   readonly row?: string | null;
   /** It shows the rows of the table at the end of the period. */
@@ -168,6 +170,7 @@ export class Selection {
       ...(lost > 0 && { lost }),
       ...(gaps.length > 0 && { gaps }),
       ...(table !== undefined && { table }),
+      ...(watch !== undefined && stateOf === undefined && { watchedSince: watch.arrived }),
       ...(tag !== undefined && { row: this.#key, ...this.#migrations(period) }),
       ...(stateOf !== undefined && { isState: true, ...this.#renamed(period.until) }),
       ...(this.#hasFormerColumns && { hasFormerColumns: true }),
