@@ -19,6 +19,8 @@ export interface Codec<T> {
   decode(bytes: Uint8Array): T;
   /** Returns the bytes with which all keys begin that have this prefix. Only some codecs can. */
   encodePrefix?(prefix: KeyPrefix<T>): Uint8Array;
+  /** Whether a smaller value always has smaller bytes. Only such keys can be read by range. */
+  readonly keepsOrder?: boolean;
 }
 
 // With the u flag, a complete pair is one character, which does not match.
@@ -31,18 +33,20 @@ const LONE_SURROGATE = /\p{Surrogate}/u;
 export const utf8Text: Codec<string> = withForm<Codec<string>>("text", {
   encode: encodeText,
   encodePrefix: encodeText,
+  keepsOrder: true,
   decode: (bytes) => orMalformed("bytes that are not UTF-8", () => fromUtf8(bytes)),
 });
 
 /** Bytes without any change. */
 export const rawBytes: Codec<Uint8Array> = withForm<Codec<Uint8Array>>("bytes", {
-  encode: (bytes) => new Uint8Array(bytes),
-  encodePrefix: (bytes) => new Uint8Array(bytes),
+  encode: copyBytes,
+  encodePrefix: copyBytes,
+  keepsOrder: true,
   decode: (bytes) => new Uint8Array(bytes),
 });
 
 /**
- * A number from 0 to 2^53 − 1 as u64, little-endian. As keys these are not in numeric order, so use
+ * A number from 0 to 2^53 − 1 as u64, little-endian. These bytes are not in numeric order, so use
  * `integer` for keys.
  */
 export const u64: Codec<number> = withForm<Codec<number>>("u64", {
@@ -82,7 +86,14 @@ export function json<T>(parse: (value: unknown) => T, options: { readonly number
   return withForm("json", codec, [parse, options.numbers]);
 }
 
+function copyBytes(bytes: Uint8Array): Uint8Array {
+  // A number would become that many zeros, and a text or undefined no bytes at all.
+  if (ArrayBuffer.isView(bytes) && bytes[Symbol.toStringTag] === "Uint8Array") return new Uint8Array(bytes);
+  throw new KvError("malformed", "codec refused a value that is not a Uint8Array");
+}
+
 function encodeText(text: string): Uint8Array {
+  if (typeof text !== "string") throw new KvError("malformed", "codec refused a value that is not text");
   if (LONE_SURROGATE.test(text)) throw new KvError("malformed", "codec refused text with half a surrogate pair");
   return utf8(text);
 }

@@ -11,6 +11,8 @@ import { CodedError } from "@sealane/wire";
  * - `bad-map-name`, `key-too-large`, `value-too-large`, `transaction-too-large`: a limit of
  *   `limits.ts` was exceeded.
  * - `map-full`: a transaction would add keys to a map that has no room for them (`MAP_KEYS_MAX`).
+ * - `bad-range`: a range has an empty prefix or an invalid limit, or it needs an order that the
+ *   codec of the keys does not keep.
  * - `no-index`: the store does not keep this index, because it was made without the map.
  * - `stale-transaction`: the store has changed since `begin`. Begin again, and repeat the whole
  *   transaction.
@@ -26,6 +28,7 @@ export type KvErrorCode =
   | "value-too-large"
   | "transaction-too-large"
   | "map-full"
+  | "bad-range"
   | "no-index"
   | "stale-transaction"
   | "malformed";

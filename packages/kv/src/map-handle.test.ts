@@ -59,7 +59,7 @@ test("a range of a typed map", () => {
   expect(select({ gte: "Deneb", lt: "Vega", reverse: true })).toEqual(["Denebola", "Deneb"]);
   expect(select({ lte: "Vega", reverse: true, limit: 1 })).toEqual(["Vega"]);
   const untyped = map("ships", { key: json((value) => String(value)), value: u64 });
-  expect(() => [...tx.map(untyped).entries({ prefix: "D" })]).toThrow(expect.objectContaining({ code: "malformed" }));
+  expect(() => [...tx.map(untyped).entries({ prefix: "D" })]).toThrow(expect.objectContaining({ code: "bad-range" }));
 });
 
 test("a transaction refuses a map whose indexes its store does not keep", () => {

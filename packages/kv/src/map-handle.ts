@@ -1,4 +1,5 @@
 /** Names a map and says how its keys and values become bytes. */
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import type { Codec } from "./codecs.js";
 
 /** A map with typed keys and values. It holds no data: readers and transactions open it. */
@@ -21,7 +22,7 @@ export interface MapHandle<K, V, I = unknown> {
  * index. You can still reach the entry by its key.
  */
 export interface Index<K, V, By> {
-  /** Its bytes must keep the order, as those of `utf8Text`, `integer` and `tuple` do. */
+  /** A search by range needs a codec that keeps the order, such as `utf8Text` or `integer`. */
   readonly key: Codec<By>;
   /**
    * Returns what the entry is sorted by, or undefined to leave it out. Every node calls this again
@@ -69,5 +70,8 @@ export function map<K, V, I = unknown>(
   name: string,
   definition: { readonly key: Codec<K>; readonly value: Codec<V>; readonly indexes?: Indexed<K, V, I> },
 ): MapHandle<K, V, I> {
+  checkOptions("map", definition, { key: ANY, value: ANY, indexes: ANY });
+  for (const index of Object.values(definition.indexes ?? {}))
+    checkOptions("an index", index, { key: ANY, of: ANY, version: ANY });
   return { name, ...definition };
 }

@@ -54,7 +54,6 @@ test("a prefix of a tuple selects exactly the keys with these first parts", asyn
       const [ship] = keys[0] ?? [new Uint8Array()];
       const found = Array.from(reader.entries({ prefix: [ship] }), ([key]) => key);
       expect(found).toEqual(all.filter(([first]) => compareKeys(first, ship) === 0));
-      expect([...reader.entries({ prefix: [] })]).toHaveLength(all.length);
     }),
   );
 });

@@ -2,8 +2,7 @@
  * Codecs for keys whose bytes have the order of the values. `utf8Text` and `rawBytes` have it too.
  *
  *     integer   u8 128 + length (0 or more) or 127 - length (below 0) | the magnitude, big-endian
- * and
- *               without zeros in front; each byte is inverted if the number is below 0
+ *               and without zeros in front; each byte is inverted if the number is below 0
  *     tuple     each part | 0 1; a byte 0 in a part is written as 0 2
  *
  * The end of a part is smaller than anything that can continue it. So a part that is a prefix of
@@ -17,8 +16,12 @@ const ZERO = 0x80;
 const PART_END = 1;
 const PART_ZERO = 2;
 
+/** By `encode`, as the forms are. */
+const partsOfTuples = new WeakMap<object, readonly Codec<unknown>[]>();
+
 /** An integer from −(2^53 − 1) to 2^53 − 1 in 1 to 8 bytes, in numeric order. */
 export const integer: Codec<number> = withForm<Codec<number>>("integer", {
+  keepsOrder: true,
   encode(value) {
     if (!Number.isSafeInteger(value))
       throw new KvError("malformed", "codec refused a number that is not an integer between -2^53 and 2^53");
@@ -42,14 +45,16 @@ export const integer: Codec<number> = withForm<Codec<number>>("integer", {
 
 /**
  * Several values as one key. Keys are ordered by their first part, then by the second one, and so
- * on. The codecs of the parts must keep the order of their values.
+ * on. A range can compare only those parts whose codecs keep the order.
  * @example
  * const moves = map("moves", { key: tuple(utf8Text, integer), value: utf8Text });
  * reader.map(moves).entries({ prefix: ["Vega"] }); // all moves of this ship, by their number
  */
 export function tuple<T extends readonly unknown[]>(...parts: { readonly [I in keyof T]: Codec<T[I]> }): Codec<T> {
-  const encode = (values: readonly unknown[]): Uint8Array =>
-    joined(values.map((value, index) => codecAt(parts, index).encode(value)));
+  const encode = (values: readonly unknown[]): Uint8Array => {
+    if (!Array.isArray(values)) throw new KvError("malformed", "codec refused a key that is not an array");
+    return joined(values.map((value, index) => codecAt(parts, index).encode(value)));
+  };
   const form = parts.map((part: Codec<unknown>) => formOf(part) ?? null);
   const codec: Codec<T> = {
     encode(values) {
@@ -57,13 +62,20 @@ export function tuple<T extends readonly unknown[]>(...parts: { readonly [I in k
       throw new KvError("malformed", `codec refused a key of ${values.length} parts instead of ${parts.length}`);
     },
     encodePrefix: encode,
+    keepsOrder: parts.every((part: Codec<unknown>) => part.keepsOrder),
     decode(bytes) {
       const values = partsOf(bytes).map((part, index) => codecAt(parts, index).decode(part));
       if (values.length !== parts.length) throw malformed();
       return values as unknown as T; // one value of each codec, in their order
     },
   };
+  partsOfTuples.set(codec.encode, parts);
   return withForm(form, codec, parts.flatMap(givenTo));
+}
+
+/** @returns undefined for a codec that `tuple` has not made. */
+export function codecsInTuple({ encode }: Codec<unknown>): readonly Codec<unknown>[] | undefined {
+  return partsOfTuples.get(encode);
 }
 
 function codecAt(parts: readonly Codec<unknown>[], index: number): Codec<unknown> {

@@ -1,9 +1,12 @@
 /** Which entries of a map a loop visits, and in which direction. */
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
+import { KvError } from "./errors.js";
 import { compareKeys } from "./key-id.js";
 import { KEY_BYTES_MAX } from "./limits.js";
 
 /**
- * Part of a map. Each field is optional, and an entry must fit all of them.
+ * Part of a map. Each field is optional, and an entry must fit all of them. All fields but `prefix`
+ * need a codec that keeps the order of the keys.
  * @example
  * { prefix: "ship-" }         // all keys that begin so
  * { gt: lastKey, limit: 50 }  // the next page
@@ -15,13 +18,21 @@ export interface Range<K> {
   readonly gte?: Bound<K>;
   readonly lt?: Bound<K>;
   readonly lte?: Bound<K>;
-  /** How the keys begin: the first characters, the first bytes, or the first parts of a tuple. */
+  /**
+   * How the keys begin: the first characters, the first bytes, or the first parts of a tuple. An
+   * empty or undefined one is refused.
+   */
   readonly prefix?: KeyPrefix<K>;
   /** Begins with the greatest key. */
   readonly reverse?: boolean;
   /** The most entries. Default: all. */
   readonly limit?: number;
 }
+
+export const RANGE_OPTIONS: Known<Range<unknown>> = {
+  ...{ gt: ANY, gte: ANY, lt: ANY, lte: ANY },
+  ...{ prefix: ANY, reverse: FLAG, limit: ANY },
+};
 
 /** A key, or the first parts of a tuple. Then the other parts do not count. */
 export type Bound<K> = K | (K extends readonly unknown[] ? FirstParts<K> : never);
@@ -46,7 +57,12 @@ export interface Bounds {
   readonly before: Uint8Array | undefined;
 }
 
-export function boundsOf({ gt, gte, lt, lte, prefix }: Range<Uint8Array>): Bounds {
+/** @throws {KvError} `bad-range`. */
+export function boundsOf(range: Range<Uint8Array>): Bounds {
+  checkOptions("a range", range, RANGE_OPTIONS);
+  const { gt, gte, lt, lte, prefix, limit = Number.POSITIVE_INFINITY } = range;
+  if (limit !== Number.POSITIVE_INFINITY && !(Number.isInteger(limit) && limit >= 0))
+    throw new KvError("bad-range", "the limit of a range must be a whole number that is not negative");
   const from = [gte, prefix, gt && next(gt)].filter((key) => key !== undefined);
   const before = [lt, lte && next(lte), prefix && afterPrefix(prefix)].filter((key) => key !== undefined);
   return {

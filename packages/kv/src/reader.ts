@@ -1,6 +1,5 @@
 /** Reads maps: in the latest state, in the committed state, or in a transaction. */
 import { equalBytes, type TxId } from "@sealane/wire";
-import type { Codec } from "./codecs.js";
 import { KvError } from "./errors.js";
 import { type Indexes, isIndex } from "./indexes.js";
 import { compareKeys } from "./key-id.js";
@@ -9,7 +8,8 @@ import { tuple } from "./ordered-codecs.js";
 import type { PageRef } from "./pages/page-file.js";
 import { EMPTY } from "./pages/pages.js";
 import type { EntryAddress, Tree } from "./pages/tree.js";
-import { type Bound, boundsOf, type KeyPrefix, lastWith, next, type Range } from "./range.js";
+import { boundsOf, next, type Range } from "./range.js";
+import { encodeRange } from "./typed-range.js";
 
 /** "latest" has everything that was applied, "committed" only what is committed. */
 export type StateName = "latest" | "committed";
@@ -86,14 +86,16 @@ export class TypedReader<K, V, I = unknown> {
   }
 
   /**
-   * The entries of the map, or of a part of it, in the order of their encoded keys. The loop may
-   * change the map.
+   * The entries of the map, or of a part of it, in the order of the keys. The loop may change the
+   * map. If the codec of the keys does not keep their order, they come in the order of their bytes.
+   * @throws {KvError} `bad-range` for an empty prefix, and for a range that needs an order which
+   * the codec does not keep.
    * @example
    * const names = Array.from(reader.map(berths).entries({ prefix: "V", limit: 10 }), ([name]) => name);
    */
   *entries(range: Range<K> = {}): Generator<[key: K, value: V], void, undefined> {
     const { key: keys, value: values, name } = this.handle;
-    for (const [key, value] of this.#reader.entries(name, encodeRange(keys, range)))
+    for (const [key, value] of this.#reader.entries(name, encodeRange(`map ${name}`, keys, range)))
       yield [keys.decode(key), values.decode(value)];
   }
 
@@ -117,7 +119,7 @@ export class TypedReader<K, V, I = unknown> {
     if (indexes === undefined) return;
     const { key: sorted, of, version } = indexes[index];
     const places = tuple<readonly [I[Name], K]>(sorted, key);
-    for (const [place] of this.#reader.entries(map, encodeRange(places, range))) {
+    for (const [place] of this.#reader.entries(map, encodeRange(`the index ${index} of map ${name}`, places, range))) {
       const at = places.decode(place);
       const value = this.get(at[1]);
       if (value === undefined) continue;
@@ -130,29 +132,6 @@ export class TypedReader<K, V, I = unknown> {
       yield [at, value];
     }
   }
-}
-
-function encodeRange<K>(codec: Codec<K>, { gt, gte, lt, lte, prefix, ...rest }: Range<K>): Range<Uint8Array> {
-  return {
-    ...rest,
-    ...(gt === undefined ? {} : { gt: encodeBound<K>(codec, gt, "end") }),
-    ...(gte === undefined ? {} : { gte: encodeBound<K>(codec, gte, "begin") }),
-    ...(lt === undefined ? {} : { lt: encodeBound<K>(codec, lt, "begin") }),
-    ...(lte === undefined ? {} : { lte: encodeBound<K>(codec, lte, "end") }),
-    ...(prefix === undefined ? {} : { prefix: encodePrefix(codec, prefix) }),
-  };
-}
-
-/** @param side - Where the bound is, if the first parts of a tuple stand for all keys with them. */
-function encodeBound<K>(codec: Codec<K>, bound: Bound<K>, side: "begin" | "end"): Uint8Array {
-  if (!Array.isArray(bound) || codec.encodePrefix === undefined) return codec.encode(bound as K); // complete
-  const begin = codec.encodePrefix(bound as KeyPrefix<K>);
-  return side === "begin" ? begin : lastWith(begin);
-}
-
-function encodePrefix<K>(codec: Codec<K>, prefix: KeyPrefix<K>): Uint8Array {
-  if (codec.encodePrefix !== undefined) return codec.encodePrefix(prefix);
-  throw new KvError("malformed", "the keys of this map have no prefixes: use gte and lt");
 }
 
 /** One version of a map. */

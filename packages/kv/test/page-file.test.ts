@@ -235,7 +235,8 @@ test("a state that fits the cache is kept without a copy, also while the store o
 });
 
 describe("an index in a checkpoint", () => {
-  const indexedBy = (of) => map("notes", { key: utf8Text, value: utf8Text, indexes: { start: { key: utf8Text, of } } });
+  const definitionOf = (of) => ({ key: utf8Text, value: utf8Text, indexes: { start: { key: utf8Text, of } } });
+  const indexedBy = (of) => map("notes", definitionOf(of));
 
   test("stays if nothing has changed, and is derived again if its function has", () => {
     const world = filled();
@@ -274,7 +275,7 @@ describe("an index in a checkpoint", () => {
   });
 
   test("is derived again if a schema parses the values in another way", () => {
-    const parsedBy = (parse) => map("notes", { ...indexedBy((text) => text), value: json(parse) });
+    const parsedBy = (parse) => map("notes", { ...definitionOf((text) => text), value: json(parse) });
     const world = large(parsedBy((text) => text));
     expect(world.restart([parsedBy((text) => text)])).toEqual([]);
     expect(world.restart([parsedBy((text) => `0${text}`)])).toEqual(["derive notes"]);
@@ -297,7 +298,7 @@ describe("an index in a checkpoint", () => {
     ["a changed copy of a codec", (parse) => ({ ...utf8Text, decode: json(parse).decode })],
   ])("is derived again if %s moves a single entry of a large map", (_, codecOf) => {
     const [before, after] = ["none", "1077"].map((text) =>
-      map("notes", { ...indexedBy((text) => text), value: codecOf(moving(text)) }),
+      map("notes", { ...definitionOf((text) => text), value: codecOf(moving(text)) }),
     );
     const world = large(before);
     expect(world.restart([before])).toEqual(["compare notes"]);
