@@ -15,7 +15,7 @@ import { RELEASE } from "../../../packages/node/src/host/shared/release.js";
 import { verify } from "../../../packages/verify/src/index.js";
 import { startAuthority } from "../src/authority.js";
 import { GATHERED, STAMPED, TRUSTING } from "../src/make-embedded.js";
-import { hasEmbedded, hasEvents } from "../src/programs.js";
+import { hasEmbedded, hasEvents, hasLogs } from "../src/programs.js";
 import type { Report } from "../src/report.js";
 import { dataOf, LAST_RELEASE, libraryOf, RELEASES, temporaryDir } from "./support.js";
 import { expectVerdicts, todayIn } from "./today.js";
@@ -121,7 +121,7 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     await command.run("ledger", "verify", "ledger", ...TRUSTING, "--secrets", "secrets.json", ...kept);
   });
 
-  test("can go back to that release until its first write, and never after it", async () => {
+  test("can go back to that release, unless a write has changed its formats", async () => {
     const { dir, report } = await dataOf(release);
     const folder = join(dir, "embedded/ledger");
     const old = { ...LINUX, entry: await libraryOf(release) };
@@ -136,7 +136,8 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     expect(await ledger.call("GET /node/upgrade")).toMatchObject({ formats: FORMATS_NEWEST });
     expect((await ledger.proof("new/0000000001")).verdict.result).toBe("proven");
     await ledger.close();
-    await expect(openedOn(old, folder)).rejects.toThrow(`Install Sealane ${RELEASE.name} or later`);
+    if (hasLogs(release)) await (await openedOn(old, folder)).kill();
+    else await expect(openedOn(old, folder)).rejects.toThrow(`Install Sealane ${RELEASE.name} or later`);
     const again = await openWhole(folder, report, {});
     expect((await again.get("note")).value).toBe("earlier");
     expect((await again.append(3, { prefix: "new/" })).key).toBe("new/0000000003");
@@ -155,7 +156,8 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     const { dir, report } = await dataOf(release);
     const at = (file: string): string => join(dir, "embedded", file);
     const command = todayIn(at("."));
-    await expect(command.run("backup", "backup", "--data-dir", "ledger")).rejects.toThrow("lacks the time stamps");
+    const backingUp = command.run("backup", "backup", "--data-dir", "ledger");
+    await (hasLogs(release) ? backingUp : expect(backingUp).rejects.toThrow("lacks the time stamps"));
     await command.run("restore", "backup", "--key", "ledger/recovery-key.pem", "--data-dir", "first");
     await openWhole(at("first"), report, {});
 

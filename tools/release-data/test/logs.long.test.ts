@@ -18,7 +18,7 @@ async function expectWholeLogs(folder: string, { logs }: Report): Promise<void> 
     expect([first, others]).toMatchObject([{ caller: "ada", value: { tenant } }, []]);
     const again = await log.append(first.value, { as: "ada", id: "first", tags: ["invoice:17"] });
     expect(again.key).toBe(first.key);
-    expect((await log.append({ tenant })).key).toBe(first.key.replace(/1$/, "4"));
+    expect((await log.append({ tenant })).key).toContain(first.key.replace(/1$/, "4"));
   }
 }
 

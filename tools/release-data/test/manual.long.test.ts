@@ -43,6 +43,7 @@ const BANK = { ada: { apiKey: "0123", roles: ["teller", "manager"] } };
 
 describe.each(pages.filter((page) => page !== PARTIAL))("%s", (page) => {
   const [url, folder] = [pathToFileURL(at(page)), pathToFileURL(`${dirname(at(page))}/`)];
+  writeFileSync(new URL("tsconfig.test.json", folder), "{}"); // The examples' configuration extends it.
   runReadme(url, folder);
   if (!tsBlocks(read(page)).some((block) => block.includes('"node0/service.pem"'))) return;
   runWithService(url, folder, async (load) => {
