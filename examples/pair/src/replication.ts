@@ -4,7 +4,7 @@
  */
 import { randomInt } from "node:crypto";
 import type { ChannelSelf } from "@sealane/channel";
-import { type Input, type Output, RECOMMENDED_OPTIONS, Replica, replayLog } from "@sealane/consensus";
+import { type Input, type Output, Replica, replayLog } from "@sealane/consensus";
 import { formatTxId, safeText, seqno, view } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
 import { type Content, type LedgerEntry, seal, sign } from "./entries.js";
@@ -32,12 +32,11 @@ export class Replication {
     [this.#self, this.#ledger] = [self, ledger];
     const { hardState, entries } = ledger;
     this.#replica = new Replica<LedgerEntry>({
-      ...RECOMMENDED_OPTIONS,
       id: self.id,
       random: (max) => randomInt(max + 1),
       electionTimeoutMs: 1_000,
       patienceMs: 600_000, // The backup cannot lead alone, so the primary may wait long for it.
-      restored: replayLog({ id: self.id, hardState, commitSeqno: seqno(0), entries }),
+      restored: replayLog({ id: self.id, hardState, entries }),
       isInMemory: () => true,
       take: (entry) => {
         this.#drain(); // The ledger must first follow the earlier outputs.

@@ -18,6 +18,6 @@ export type {
   ViewStart,
 } from "./interface.js";
 export { LogReplay, type ReplayOptions, replayLog } from "./log/replay-log.js";
-export { RECOMMENDED_OPTIONS } from "./recommended-options.js";
+export { RECOMMENDED_OPTIONS } from "./options.js";
 export { Replica } from "./replica.js";
 export { reachOf } from "./timing/view-allowance.js";

@@ -40,14 +40,21 @@ export interface ViewStart {
   readonly seqno: Seqno;
 }
 
-/** What a node must remember across a restart, besides its log. */
+/** What a node must remember across a restart, besides its log. Store all of its fields. */
 export interface HardState {
   readonly view: View;
   /** Who got this node's vote in `view`. */
   readonly votedFor: NodeId | undefined;
+  /** The commit that has ended the last configuration. A restart does not wait for that one. */
+  readonly commitSeqno?: Seqno;
   /**
-   * For how long this node may have promised to refuse votes (`readLease.needsPromises`). After a
-   * restart it refuses them for this long, whatever its options are then. Default 0.
+   * The last signature that this node has stored while a reconfiguration was not committed. If the
+   * disk loses it, `replayLog` names it in the gap.
+   */
+  readonly reconfiguredBy?: TxId;
+  /**
+   * For how long this node may have promised to refuse votes (`readLease`). After a restart it
+   * refuses them for this long, whatever its options are then. Default 0.
    */
   readonly promisedMs?: number;
   /**
@@ -151,10 +158,11 @@ export interface ReplicaOptions<E extends Entry = Entry> {
    * A replica that starts with a gap also draws a nonce of 32 bits.
    */
   readonly random: (max: number) => number;
-  readonly durability: Durability;
-  /** Default 5,000 ms. */
+  /** Default `durable`. */
+  readonly durability?: Durability;
+  /** Default 5,000 ms. A backup waits for a random time between half of it and all of it. */
   readonly electionTimeoutMs?: number;
-  /** Default 100 ms. Must be shorter than the election timeout. */
+  /** Default 100 ms. It may be at most a third of the election timeout. */
   readonly heartbeatMs?: number;
   /**
    * How long a primary waits for answers from a majority, and for the end of a transfer. Both wait
@@ -164,40 +172,39 @@ export interface ReplicaOptions<E extends Entry = Entry> {
   /**
    * Whether the timeouts ignore time in which this node did not run. The replica then asks for a
    * tick at least every two heartbeats, and a longer gap between two inputs counts as two
-   * heartbeats. Leases always count all time. Default false, as in CCF.
+   * heartbeats. Leases always count all time. Default true.
    */
   readonly skipsStalls?: boolean;
-  /** Whether this node asks for pre-votes before an election. Default false. */
+  /** Whether this node asks for pre-votes before an election. Default true. */
   readonly preVote?: boolean;
   /**
    * Whether this node refuses pre-votes while it hears from a primary. Otherwise a node that only
-   * some others can reach may depose a primary that works. Default false, as in CCF.
+   * some others can reach may depose a primary that works. Default true.
    */
   readonly leaderStickiness?: boolean;
   /**
    * Sends new entries with each `flush` input, in messages of up to `messageBytesMax`. Default
-   * false: new entries leave with the next heartbeat, or when there are 20,000 bytes of them, as in
-   * CCF.
+   * true. In CCF they leave with the next heartbeat, or when there are 20,000 bytes of them.
    */
   readonly eagerSend?: boolean;
   /**
    * Whether a primary sends removed nodes one more message, with the commit that retires them.
-   * Default false, as in CCF, where a removed node may never learn that it is retired.
+   * Default true. In CCF a removed node may never learn that it is retired.
    */
   readonly tellRetired?: boolean;
   /** `atCapacity` is true from this many uncommitted entries on. Default 10,000. 0: no limit. */
   readonly uncommittedMax?: number;
-  /** The most bytes of entries in one message. A larger entry travels alone. Default 1 MiB. */
+  /** The most bytes of entries in one message. A larger entry travels alone. Default 256 KiB. */
   readonly messageBytesMax?: number;
   /**
-   * The most bytes of entries sent to a peer but not acknowledged. With it, a primary also probes
-   * after a refusal, so that it repeats no entry needlessly. Default: no limit.
+   * The most bytes of entries sent to a peer but not acknowledged. Default 8 MiB. With a finite
+   * limit, a primary also probes after a refusal, so that it repeats no entry needlessly.
    */
   readonly inFlightBytesMax?: number;
   /**
    * Whether the owner can attach this entry, and all later ones, to a message at once. The owner
    * must first carry out all outputs so far. For other entries the replica outputs `load`, and also
-   * for old entries whose sizes it has forgotten. This option needs `inFlightBytesMax`.
+   * for old entries whose sizes it has forgotten.
    *
    * Without this option, a peer that lags by more than 64 MiB gets one message that names all the
    * older entries. The owner must cut that message to a size that fits, by lowering its `seqno`.
@@ -208,10 +215,8 @@ export interface ReplicaOptions<E extends Entry = Entry> {
    * off. A node with this option refuses votes for half an election timeout after it has heard from
    * the primary.
    *
-   * With `needsPromises`, a primary relies only on what its peers have told it, so nodes may have
-   * different options. The owner carries `Replica.promise` of each backup to the primary's input
-   * `promise`, and stores the whole hard state. Without it, all nodes need `readLease` and the same
-   * election timeout.
+   * A primary relies only on what its peers have told it, so nodes may have different options. The
+   * owner carries `Replica.promise` of each backup to the primary's input `promise`.
    *
    * `clockDriftMax` limits how much faster or slower than true time a clock may run. It is a
    * fraction, at least 0 and below 1: for 1 %, pass 0.01. `clockStepMs` is the resolution of
@@ -221,7 +226,6 @@ export interface ReplicaOptions<E extends Entry = Entry> {
   readonly readLease?: {
     readonly clockDriftMax: number;
     readonly clockStepMs?: number;
-    readonly needsPromises?: boolean;
   };
   /**
    * Lets the owner refuse an entry that another node sent, before it is appended. The owner must
@@ -310,13 +314,13 @@ export type Input<E extends Entry = Entry> =
 
 /** Outputs must be carried out in the order in which they are polled. */
 export type Output<E extends Entry = Entry> =
-  /** Backup: apply and store these entries. They are the objects that came with the message. */
+  /** Backup: store these entries, which came with a message. Apply them only after `commit`. */
   | { readonly type: "append"; readonly entries: readonly E[] }
   /** Remove all entries after `to` from ledger, store and disk. */
   | { readonly type: "rollback"; readonly to: Seqno }
   /**
-   * Make durable what was appended and rolled back so far, and `hardState` if it is given. Then
-   * pass the token to the input `persisted`. A token also confirms all earlier ones.
+   * Make durable what was appended and rolled back so far, and after that `hardState` if it is
+   * given. Then pass the token to the input `persisted`. A token also confirms all earlier ones.
    */
   | { readonly type: "persist"; readonly token: number; readonly hardState?: HardState }
   /** All entries up to `seqno` are committed. */

@@ -31,6 +31,8 @@ export class Membership<E extends Entry> {
       this.refreshPeers();
     log.append(entry);
     gate.appended();
+    if (log.lastCommittableSeqno === entry.seqno && log.configurations.next !== undefined)
+      this.#state.noteSignature(log.lastCommittable);
   }
 
   /** Commits all entries up to `to` (docs/spec/consensus.md §8.10). */
@@ -39,6 +41,7 @@ export class Membership<E extends Entry> {
     const { configurationDropped, retired, spares } = log.commit(to);
     outputs.push({ type: "commit", seqno: to });
     if (configurationDropped) {
+      this.#state.noteCommit();
       this.refreshPeers();
       this.askForCleanup();
     }

@@ -5,11 +5,12 @@
  * role, view, vote and primary, but cannot assign them. They call methods of this class, which keep
  * the invariants below.
  */
-import { type NodeId, type Seqno, seqno, type View, view } from "@sealane/wire";
+import { type NodeId, type Seqno, seqno, type TxId, type View, view } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
 import { assert } from "./assert.js";
 import type { Entry, HardState, ReplicaOptions, Role } from "./interface.js";
 import { Log } from "./log/log.js";
+import { type Settings, settingsOf } from "./options.js";
 import { AppendSender } from "./sending/append-sender.js";
 import { DurabilityGate } from "./sending/durability-gate.js";
 import { OutputQueue } from "./sending/output-queue.js";
@@ -19,27 +20,10 @@ import { ElectionTimer } from "./timing/election-timer.js";
 import { PrimaryContact } from "./timing/primary-contact.js";
 import { ReadLease } from "./timing/read-lease.js";
 import { ViewAllowance } from "./timing/view-allowance.js";
-import type { VoteMark } from "./votes.js";
-
-/** A number of entries. */
-const UNCOMMITTED_MAX = 10_000;
-
-const DEFAULTS = {
-  electionTimeoutMs: 5_000,
-  heartbeatMs: 100,
-  skipsStalls: false,
-  preVote: false,
-  leaderStickiness: false,
-  eagerSend: false,
-  tellRetired: false,
-  uncommittedMax: UNCOMMITTED_MAX,
-  messageBytesMax: 1024 * 1024,
-  inFlightBytesMax: Number.POSITIVE_INFINITY,
-  take: () => true,
-} satisfies Partial<ReplicaOptions>;
+import { reaches, type VoteMark } from "./votes.js";
 
 export class ReplicaState<E extends Entry> {
-  readonly options: ReplicaOptions<E> & Required<Pick<ReplicaOptions<E>, keyof typeof DEFAULTS | "patienceMs">>;
+  readonly options: Settings<E>;
 
   // Each of these parts keeps its own invariants.
   readonly log: Log;
@@ -73,17 +57,15 @@ export class ReplicaState<E extends Entry> {
   #isNewFollower: boolean;
   /** When the promises from before the restart end. Undefined once they have ended. */
   #oldPromiseEndsMs: number | undefined;
+  /** A commit that the hard state still lacks. */
+  #unnotedCommit: Seqno | undefined;
 
   constructor(options: ReplicaOptions<E>) {
-    const { id, restored, nowMs = 0 } = options;
-    const { electionTimeoutMs, heartbeatMs, patienceMs = electionTimeoutMs } = { ...DEFAULTS, ...options };
-    this.options = { ...DEFAULTS, ...options, patienceMs };
-    assert(0 < heartbeatMs && heartbeatMs < electionTimeoutMs, "heartbeats come faster than elections");
-    assert(heartbeatMs < patienceMs, "a primary waits for longer than a heartbeat");
-    assert(!options.isInMemory || Number.isFinite(this.options.inFlightBytesMax), "isInMemory needs inFlightBytesMax");
+    this.options = settingsOf(options);
+    const { id, restored, nowMs = 0, electionTimeoutMs, heartbeatMs, durability } = this.options;
     this.log = new Log(id, restored);
     this.sender = new AppendSender(this.log, this.options);
-    this.gate = new DurabilityGate(options.durability, this.log.lastSeqno);
+    this.gate = new DurabilityGate(durability, this.log.lastSeqno);
     this.nowMs = nowMs;
     this.timer = new ElectionTimer(electionTimeoutMs, options.random, nowMs);
     this.contact = new PrimaryContact(electionTimeoutMs);
@@ -166,6 +148,36 @@ export class ReplicaState<E extends Entry> {
     this.gate.hardStateSet();
   }
 
+  /**
+   * A signature follows a reconfiguration that is not committed. The acknowledgement of it may help
+   * to commit that, so a node that later loses the signature must know (docs/spec/consensus.md §9.11).
+   */
+  noteSignature(signature: TxId): void {
+    const { reconfiguredBy } = this.#hardState;
+    if (reconfiguredBy === undefined || !reaches(reconfiguredBy, signature)) this.#note({ reconfiguredBy: signature });
+  }
+
+  /** This commit has ended a configuration. A restart must not wait for the nodes of that one. */
+  noteCommit(): void {
+    this.#unnotedCommit = this.log.commitSeqno;
+  }
+
+  /**
+   * Call this at the end of each input. A commit enters the hard state only when its entries are
+   * durable. Otherwise it could cover entries on the disk that were rolled back.
+   */
+  settleCommit(): void {
+    const commitSeqno = this.#unnotedCommit;
+    if (commitSeqno === undefined || commitSeqno > this.gate.durableSeqno(this.log.lastSeqno)) return;
+    this.#unnotedCommit = undefined;
+    this.#note({ commitSeqno });
+  }
+
+  #note(fields: Partial<HardState>): void {
+    this.#hardState = { ...this.#hardState, ...fields };
+    this.gate.hardStateNoted();
+  }
+
   /** Whether this node must refuse votes because of a promise from before its restart. */
   get keepsOldPromise(): boolean {
     return this.#oldPromiseEndsMs !== undefined;
@@ -186,7 +198,7 @@ export class ReplicaState<E extends Entry> {
   }
 
   get #ownPromiseMs(): number {
-    return this.options.readLease?.needsPromises === true ? this.contact.minTimeoutMs : 0;
+    return this.lease === undefined ? 0 : this.contact.minTimeoutMs;
   }
 
   #storePromise(promisedMs: number): void {
@@ -305,7 +317,10 @@ export class ReplicaState<E extends Entry> {
 
   rollback(to: Seqno): void {
     if (to === this.log.lastSeqno) return;
+    const { reconfiguredBy } = this.#hardState;
+    const dropsNoted = reconfiguredBy && reconfiguredBy.seqno > to && this.log.status(reconfiguredBy) === "pending";
     this.log.rollback(to);
+    if (dropsNoted) this.#note({ reconfiguredBy: this.log.lastCommittable });
     this.gate.rolledBack(to);
     this.outputs.push({ type: "rollback", to });
   }

@@ -48,7 +48,7 @@ const GAP_HEARTBEATS_MAX = 2;
 export interface PeerState extends Readonly<PeerProgress> {
   readonly node: NodeId;
   /**
-   * Set while the node keeps refusing the entries after this seqno. It needs the option
+   * Set while the node keeps refusing the entries after this seqno. It needs a finite
    * `inFlightBytesMax`.
    */
   readonly refusesAfter?: Seqno;
@@ -59,7 +59,7 @@ export interface PeerState extends Readonly<PeerProgress> {
  * order. No message from a peer makes `handle` throw. It throws when the owner makes a mistake,
  * such as acknowledging a token that was never given out.
  * @example
- * const replica = new Replica({ ...RECOMMENDED_OPTIONS, id, random: (max) => randomInt(max + 1) });
+ * const replica = new Replica({ id, random: (max) => randomInt(max + 1) });
  * replica.handle({ type: "tick" }, performance.now());
  * for (let output = replica.pollOutput(); output !== undefined; output = replica.pollOutput()) carryOut(output);
  */
@@ -208,8 +208,8 @@ export class Replica<E extends Entry = Entry> {
   }
 
   /**
-   * What this backup promises its primary, with `readLease.needsPromises`. It is a new object for
-   * each round. It is undefined until the hard state is durable, because a restart must keep it.
+   * What this backup promises its primary, with `readLease`. It is a new object for each
+   * round. It is undefined until the hard state is durable, because a restart must keep it.
    */
   get promise(): LeasePromise | undefined {
     const { lease, gate, view } = this.#state;
@@ -333,6 +333,7 @@ export class Replica<E extends Entry = Entry> {
    */
   #endInput(): void {
     this.#gap.settle();
+    this.#state.settleCommit();
     const { gate, hardState, log, outputs } = this.#state;
     this.#state.announce();
     this.#reads.settle();

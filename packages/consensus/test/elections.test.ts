@@ -15,6 +15,7 @@ import {
   d,
   e,
   entry,
+  LIKE_CCF,
   log,
   requestVote,
   response,
@@ -138,6 +139,7 @@ describe("becoming primary and staying primary", () => {
 
 describe("the time of the first input", () => {
   const options = {
+    ...LIKE_CCF,
     id: a,
     random: () => 25,
     durability: "ephemeral",

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import type { HardState } from "../src/index.js";
 import { a, appendEntries, Bench, b, c, log, requestVote } from "./support/bench.js";
 
-const readLease = { clockDriftMax: 0, needsPromises: true };
+const readLease = { clockDriftMax: 0 };
 const ENTRIES = log("2 2s", [a, b, c]);
 
 /** A primary whose first round has just begun. Node b has confirmed it. */

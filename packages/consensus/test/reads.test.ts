@@ -12,6 +12,7 @@ import {
   ELECTION_TIMEOUT_MS,
   e,
   HEARTBEAT_MS,
+  LIKE_CCF,
   log,
   requestVote,
   response,
@@ -278,25 +279,31 @@ describe("reads that cannot be answered are refused", () => {
 describe("readLease", () => {
   const lease = { readLease: { clockDriftMax: 0 }, electionTimeoutMs: 100 };
 
+  /** The peer promises more than this node's own options allow, so only those limit the lease. */
+  function confirmWithPromise(node: Bench, from: NodeId, round: number) {
+    node.handle({ type: "promise", from, promise: { view: node.replica.view, round, forMs: 1_000 } });
+    return confirm(node, from, round);
+  }
+
   test("after a round was confirmed, reads are answered at once until the lease ends", () => {
     const node = leading(lease);
     const startedMs = node.nowMs;
     expect(read(node, 1)).toEqual([]);
     node.nowMs += 30; // the lease counts from the question, not from the answer
-    expect(confirm(node, b, 1)).toEqual([[1, 3]]);
+    expect(confirmWithPromise(node, b, 1)).toEqual([[1, 3]]);
     node.nowMs = startedMs + 49;
     expect(read(node, 2)).toEqual([[2, 3]]);
     node.nowMs = startedMs + 50;
     expect(read(node, 3)).toEqual([]);
-    expect(confirm(node, b, 1)).toEqual([]);
-    expect(confirm(node, b, 2)).toEqual([[3, 3]]);
+    expect(confirmWithPromise(node, b, 1)).toEqual([]);
+    expect(confirmWithPromise(node, b, 2)).toEqual([[3, 3]]);
     expect(read(node, 4)).toEqual([[4, 3]]);
   });
 
   test("a new view begins without a lease", () => {
     const node = leading(lease);
     read(node, 1);
-    confirm(node, b, 1);
+    confirmWithPromise(node, b, 1);
     node.receive(b, response(4, 3, false));
     node.campaign();
     node.receive(c, node.voteResponse());
@@ -308,7 +315,7 @@ describe("readLease", () => {
   test("the lease is shorter if clocks may differ", () => {
     const node = leading({ ...lease, readLease: { clockDriftMax: 0.1 } });
     read(node, 1);
-    confirm(node, b, 1);
+    confirmWithPromise(node, b, 1);
     node.nowMs += 40; // 50 · 0.9 / 1.1 = 40.9
     expect(read(node, 2)).toEqual([[2, 3]]);
     node.nowMs += 1;
@@ -342,7 +349,15 @@ describe("readLease", () => {
   test("a restarted node also keeps it if the first input tells the time", () => {
     const hardState = { view: view(2), votedFor: undefined };
     const restored = replayLog({ id: a, hardState, commitSeqno: seqno(2), entries: genesis });
-    const replica = new Replica({ id: a, random: () => 0, durability: "durable", heartbeatMs: 10, restored, ...lease });
+    const replica = new Replica({
+      ...LIKE_CCF,
+      id: a,
+      random: () => 0,
+      durability: "durable",
+      heartbeatMs: 10,
+      restored,
+      ...lease,
+    });
     const granted = (nowMs: number) => {
       replica.handle({ type: "message", from: c, message: requestVote(9, 2, 2) }, nowMs);
       const view = replica.view;

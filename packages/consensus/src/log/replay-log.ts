@@ -1,26 +1,33 @@
 /** Computes the state of a restarted replica from its stored entries. */
+
 import { type NodeId, type Seqno, seqno } from "@sealane/wire";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { assert } from "../assert.js";
 import type { Entry, HardState, RestoredState } from "../interface.js";
+import { reaches } from "../votes.js";
 import { Log } from "./log.js";
 
 export interface ReplayOptions {
   readonly id: NodeId;
   readonly hardState: HardState;
   /**
-   * The highest commit seqno that the owner remembers, or 0. It may be too low, or above the last
-   * entry. But store it only after all earlier rollbacks are durable. Otherwise it could make
-   * entries committed that the replica has rolled back.
+   * A later commit seqno than that of the hard state, if the owner remembers one. It may be above
+   * the last entry. But store it only after all earlier rollbacks are durable. Otherwise it could
+   * make entries committed that the replica has rolled back.
    */
-  readonly commitSeqno: Seqno;
+  readonly commitSeqno?: Seqno;
   /** All durable entries in order, from seqno 1 or from the one after `base`. */
   readonly entries: Iterable<Entry>;
   /** The state at a snapshot: what `replayLog` returns for the entries up to there. */
   readonly base?: RestoredState;
 }
 
+const KNOWN: Known<ReplayOptions> = { id: ANY, hardState: ANY, commitSeqno: ANY, entries: ANY, base: ANY };
+
 /** Returns the state of a replica whose log has these entries, for `ReplicaOptions.restored`. */
-export function replayLog({ id, hardState, commitSeqno, entries, base }: ReplayOptions): RestoredState {
+export function replayLog(options: ReplayOptions): RestoredState {
+  checkOptions("replayLog", options, KNOWN);
+  const { id, hardState, commitSeqno, entries, base } = options;
   const replay = new LogReplay(id, base);
   for (const entry of entries) replay.handleEntry(entry);
   return replay.restoredState(hardState, commitSeqno);
@@ -56,9 +63,12 @@ export class LogReplay {
   }
 
   /** Call this once, after the last entry. @param commitSeqno - As in `ReplayOptions`. */
-  restoredState(hardState: HardState, commitSeqno: Seqno): RestoredState {
+  restoredState(stored: HardState, commitSeqno: Seqno = seqno(0)): RestoredState {
     const log = this.#log;
-    const commit = log.committable.highestAtOrBelow(seqno(Math.max(this.#proven, commitSeqno)));
+    const hardState = withLostSignature(stored, log);
+    const commit = log.committable.highestAtOrBelow(
+      seqno(Math.max(this.#proven, commitSeqno, stored.commitSeqno ?? 0)),
+    );
     if (commit !== undefined) log.commit(commit);
     // A crash can happen after an entry became durable but before its view did. The node had not
     // sent any message in that view yet, so nobody has its vote.
@@ -67,6 +77,14 @@ export class LogReplay {
       lastView > hardState.view ? { ...hardState, view: lastView, votedFor: undefined } : hardState,
     );
   }
+}
+
+/** A gap covers the signature that the hard state names, if the log lacks it. */
+function withLostSignature(hardState: HardState, log: Log): HardState {
+  const { gap, reconfiguredBy } = hardState;
+  if (gap === undefined || reconfiguredBy === undefined) return hardState;
+  if (reaches(log.lastCommittable, reconfiguredBy) || reaches(gap.had, reconfiguredBy)) return hardState;
+  return { ...hardState, gap: { ...gap, had: reconfiguredBy } };
 }
 
 /** The signature that committed the removal of one of `nodes`, or 0 if the log does not show it. */

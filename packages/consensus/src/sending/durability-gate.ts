@@ -71,6 +71,11 @@ export class DurabilityGate {
     this.#hardStateToken = this.#lastToken + 1;
   }
 
+  /** The hard state has changed in a field that no message tells. So no message waits for it. */
+  hardStateNoted(): void {
+    this.#hardStateChanged = true;
+  }
+
   /** The owner has stored this snapshot. */
   startAt(snapshot: Seqno): void {
     this.#durableSeqno = snapshot;

@@ -11,11 +11,9 @@
  * rounds that the backup confirms after a restart with other options.
  */
 import type { NodeId, View } from "@sealane/wire";
-import { assert } from "../assert.js";
 import type { LeasePromise, ReplicaOptions } from "../interface.js";
 
 export class ReadLease {
-  readonly #needsPromises: boolean;
   readonly #clockDriftMax: number;
   readonly #clockStepMs: number;
   /** How long this node refuses votes at least, in true time. */
@@ -26,10 +24,7 @@ export class ReadLease {
 
   /** @param refusalMs - How long this node refuses votes as a backup, by its own clock. */
   constructor(refusalMs: number, options: NonNullable<ReplicaOptions["readLease"]>) {
-    const { clockDriftMax, clockStepMs = 0, needsPromises = false } = options;
-    assert(0 <= clockDriftMax && clockDriftMax < 1, "clockDriftMax is from 0 to below 1");
-    assert(0 <= clockStepMs, "clockStepMs is not negative");
-    this.#needsPromises = needsPromises;
+    const { clockDriftMax, clockStepMs = 0 } = options;
     this.#clockDriftMax = clockDriftMax;
     this.#clockStepMs = clockStepMs;
     // A fast clock shortens the refusal, and a rounded reading can hide one more step.
@@ -43,7 +38,7 @@ export class ReadLease {
 
   /** This backup has heard a round from its primary. */
   handleRound(view: View, round: number): void {
-    if (!this.#needsPromises || (this.#own?.view === view && this.#own.round >= round)) return;
+    if (this.#own?.view === view && this.#own.round >= round) return;
     this.#own = { view, round, forMs: Math.floor(this.#refusesMs) };
   }
 
@@ -65,11 +60,9 @@ export class ReadLease {
     return nowMs - startedMs < this.#onSlowClock(this.#refusesMs);
   }
 
-  /**
-   * Whether the peer's promise to refuse votes still holds. Always true without `needsPromises`.
-   */
+  /** Whether the peer's promise to refuse votes still holds. */
   isPromised(node: NodeId, nowMs: number): boolean {
-    return !this.#needsPromises || nowMs < (this.#promisedUntilMs.get(node) ?? Number.NEGATIVE_INFINITY);
+    return nowMs < (this.#promisedUntilMs.get(node) ?? Number.NEGATIVE_INFINITY);
   }
 
   /** The least time that this node's clock can show when `trueMs` have really passed. */

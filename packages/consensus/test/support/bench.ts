@@ -50,6 +50,18 @@ export function log(text: string, configuration?: readonly NodeId[]): readonly E
   );
 }
 
+/** Each test turns on the options whose rules it is about. */
+export const LIKE_CCF = {
+  durability: "ephemeral",
+  preVote: false,
+  leaderStickiness: false,
+  skipsStalls: false,
+  tellRetired: false,
+  eagerSend: false,
+  messageBytesMax: 1024 * 1024,
+  inFlightBytesMax: Number.POSITIVE_INFINITY,
+};
+
 export class Bench {
   readonly replica: Replica;
   nowMs = 0;
@@ -57,8 +69,8 @@ export class Bench {
 
   constructor(id: NodeId, options: Partial<ReplicaOptions> = {}) {
     this.replica = new Replica({
+      ...LIKE_CCF,
       id,
-      durability: "ephemeral",
       electionTimeoutMs: ELECTION_TIMEOUT_MS,
       heartbeatMs: HEARTBEAT_MS,
       random: () => 0,

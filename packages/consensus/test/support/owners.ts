@@ -17,11 +17,11 @@ export class Owners {
   #seed: number;
 
   /** @param forgets - A duty that all owners leave out. */
-  constructor(options, seed: number, forgets?: "signing after writes" | "second entries") {
+  constructor(options, seed: number, forgets?: "signing after writes" | "second entries", voters = "abc") {
     [this.options, this.#seed, this.forgets] = [options, seed, forgets];
     for (const id of "abc") this.nodes.set(id, new Owner(this, id));
     this.nodes.get("a").handle({ type: "start" });
-    this.write({ configuration: ["a", "b", "c"] });
+    this.write({ configuration: [...voters] });
     this.run(1);
   }
 
@@ -78,12 +78,19 @@ class Owner {
     this.tickMs = Number.POSITIVE_INFINITY;
   }
 
+  /** The disk of this crashed node loses all but its first entries, and the owner notices that. */
+  lose(length: number): void {
+    const { entries, hardState } = this.#disk;
+    const gap = { view: hardState.view, had: { view: 0, seqno: 0 } };
+    this.#disk = { entries: entries.slice(0, length), hardState: { ...hardState, gap } };
+  }
+
   restart(): void {
     const { id } = this;
     const { entries, hardState } = this.#disk;
     [this.#log, this.applied, this.#toRetire] = [[...entries], [], []];
     const { options, random } = this.#world;
-    const restored = hardState && replayLog({ id, hardState, entries, commitSeqno: 0 });
+    const restored = hardState && replayLog({ id, hardState, entries });
     this.replica = new Replica({ ...options, id, random, electionTimeoutMs: ELECTION_TIMEOUT_MS, restored });
     this.handle({ type: "tick" });
   }

@@ -20,6 +20,7 @@ import { Invariants } from "../invariants/invariants.js";
 import { ObservedLog } from "../invariants/observed-log.js";
 import { checkRoleChange } from "../invariants/step-properties.js";
 import type { StoredEntry } from "../invariants/stored-entry.js";
+import { CCF_OPTIONS } from "./ccf-options.js";
 
 export const HEARTBEAT_MS = 10;
 const ELECTION_TIMEOUT_MS = 100;
@@ -72,8 +73,8 @@ export class ScenarioNode {
     this.preVote = options.preVote;
     this.#observers = observers;
     this.replica = new Replica<StoredEntry>({
+      ...CCF_OPTIONS,
       id,
-      durability: "ephemeral",
       electionTimeoutMs: ELECTION_TIMEOUT_MS,
       heartbeatMs: HEARTBEAT_MS,
       nowMs: 0,

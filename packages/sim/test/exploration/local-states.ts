@@ -5,6 +5,7 @@
  * To take a step, a new `Replica` repeats all events that led to the state. So the core needs no
  * function to copy a replica.
  */
+
 import { type Input, type Output, Replica } from "@sealane/consensus";
 import { type NodeId, seqno } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
@@ -14,6 +15,7 @@ import { ObservedLog } from "../../src/invariants/observed-log.js";
 import { checkRead } from "../../src/invariants/reads.js";
 import { checkRoleChange, checkStep, remember } from "../../src/invariants/step-properties.js";
 import type { StoredEntry } from "../../src/invariants/stored-entry.js";
+import { CCF_OPTIONS } from "../../src/scenario/ccf-options.js";
 import { inside } from "./inside.js";
 
 /** Longer than all heartbeats together, so that acknowledgements expire only after `silence`. */
@@ -63,8 +65,8 @@ class Execution {
 
   constructor(id: NodeId) {
     this.replica = new Replica<StoredEntry>({
+      ...CCF_OPTIONS,
       id,
-      durability: "ephemeral",
       electionTimeoutMs: ELECTION_TIMEOUT_MS,
       heartbeatMs: HEARTBEAT_MS,
       random: () => 0,

@@ -2,6 +2,7 @@
  * A cluster of consensus replicas with simulated disks and a simulated network. Every step is
  * random, and after each one it checks the invariants of docs/spec/consensus.md §15.
  */
+
 import { type Durability, type HardState, type Input, type Output, Replica, replayLog } from "@sealane/consensus";
 import { type NodeId, type Seqno, seqno, type TxId, view } from "@sealane/wire";
 import type { ConsensusMessage } from "@sealane/wire/messages";
@@ -11,6 +12,7 @@ import { ObservedLog } from "../../src/invariants/observed-log.js";
 import { checkRead } from "../../src/invariants/reads.js";
 import type { StoredEntry } from "../../src/invariants/stored-entry.js";
 import { SeededRandom } from "../../src/random.js";
+import { CCF_OPTIONS } from "../../src/scenario/ccf-options.js";
 
 const ELECTION_TIMEOUT_MS = 100;
 const HEARTBEAT_MS = 10;
@@ -53,29 +55,17 @@ type DiskRequest =
   | { readonly type: "append"; readonly entries: readonly StoredEntry[] }
   | { readonly type: "truncate"; readonly to: Seqno }
   | { readonly type: "hard-state"; readonly hardState: HardState }
-  | { readonly type: "commit"; readonly seqno: Seqno }
   | { readonly type: "token"; readonly token: number };
 
 class Disk {
   ledger: StoredEntry[] = [];
   hardState: HardState = { view: view(0), votedFor: undefined };
   requests: DiskRequest[] = [];
-  /** The last signature that the ledger had when the hard state was stored. */
-  noted = NO_ENTRY;
-  /** The last commit of a reconfiguration. It is stored only with `gaps`. */
-  commitSeqno = 0;
 
   carryOut(request: DiskRequest): void {
     if (request.type === "append") this.ledger.push(...request.entries);
     if (request.type === "truncate") this.ledger.length = Math.min(this.ledger.length, request.to);
-    if (request.type === "commit") [this.commitSeqno, this.noted] = [request.seqno, this.lastSignature];
-    if (request.type === "truncate" && request.to < this.noted.seqno) this.noted = this.lastSignature;
-    if (request.type === "hard-state") [this.hardState, this.noted] = [request.hardState, this.lastSignature];
-  }
-
-  get lastSignature(): TxId {
-    const { view, seqno } = this.ledger.findLast(({ isSignature }) => isSignature) ?? NO_ENTRY;
-    return { view, seqno };
+    if (request.type === "hard-state") this.hardState = request.hardState;
   }
 
   holds({ view, seqno }: TxId): boolean {
@@ -84,16 +74,16 @@ class Disk {
 
   /** What a start knows to be missing, if the ledger ends after `length` entries. */
   missingAfter(length: number): TxId {
-    const before = this.hardState.gap?.had ?? NO_ENTRY;
-    return this.noted.seqno > length && reaches(this.noted, before) ? this.noted : before;
+    const { gap: { had } = { had: NO_ENTRY }, reconfiguredBy = NO_ENTRY } = this.hardState;
+    const last = this.ledger.slice(0, length).findLast(({ isSignature }) => isSignature) ?? NO_ENTRY;
+    return reaches(last, reconfiguredBy) || reaches(had, reconfiguredBy) ? had : reconfiguredBy;
   }
 
-  /** Loses all but `length` entries, and records the gap as a host does. */
+  /** Loses all but `length` entries. The owner knows nothing about them, except that they are lost. */
   lose(length: number): void {
-    const gap = { view: this.hardState.view, had: this.missingAfter(length) };
+    const gap = { view: this.hardState.view, had: this.hardState.gap?.had ?? NO_ENTRY };
     this.ledger.length = length;
-    this.commitSeqno = Math.min(this.commitSeqno, length);
-    this.carryOut({ type: "hard-state", hardState: { ...this.hardState, gap } });
+    this.hardState = { ...this.hardState, gap };
   }
 }
 
@@ -281,6 +271,7 @@ export class Cluster {
     const { durability, preVote = false, eagerSend = false, inFlightBytesMax, leaseDrift } = this.#options;
     const { leaderStickiness = false } = this.#options;
     return new Replica<StoredEntry>({
+      ...CCF_OPTIONS,
       id,
       durability,
       preVote,
@@ -322,7 +313,6 @@ export class Cluster {
   }
 
   #carryOut(node: Node, output: Output<StoredEntry>): void {
-    const hasGaps = this.#options.gaps === true;
     switch (output.type) {
       case "append":
         node.log.append(...output.entries);
@@ -333,14 +323,9 @@ export class Cluster {
         node.disk.requests.push({ type: "truncate", to: output.to });
         break;
       case "persist":
-        // With gaps, an owner notes how far its ledger is durable while the configuration changes.
-        if (output.hardState !== undefined || (hasGaps && node.replica.configurations.length > 1))
-          node.disk.requests.push({ type: "hard-state", hardState: node.replica.hardState });
+        if (output.hardState !== undefined)
+          node.disk.requests.push({ type: "hard-state", hardState: output.hardState });
         node.disk.requests.push({ type: "token", token: output.token });
-        break;
-      case "commit":
-        if (hasGaps && (node.replica.configurations[0]?.seqno ?? 0) > node.disk.commitSeqno)
-          node.disk.requests.push({ type: "commit", seqno: output.seqno });
         break;
       case "send":
         this.#send(node, output.to, output.message);
@@ -385,6 +370,8 @@ export class Cluster {
     if (message.type === "append-entries") entries ??= attach(from, message.prevSeqno, message.seqno);
     if (message.type === "append-entries" && entries === undefined) return;
     this.#handle(to, { type: "message", from: from.id, message, entries: entries ?? [] });
+    const { promise } = from.replica;
+    if (promise !== undefined) this.#handle(to, { type: "promise", from: from.id, promise });
   }
 
   /** Carries out the oldest `count` requests, and acknowledges their last token. */
@@ -455,8 +442,7 @@ export class Cluster {
     damage?.();
     node.log = new ObservedLog();
     node.log.append(...node.disk.ledger);
-    const hint = Math.min(this.#random.upTo(node.replica.commitSeqno), ...lostCuts);
-    const commitSeqno = seqno(Math.max(hint, node.disk.commitSeqno));
+    const commitSeqno = seqno(Math.min(this.#random.upTo(node.replica.commitSeqno), ...lostCuts));
     const { id, disk, nowMs } = node;
     const { entries } = node.log;
     node.replica = this.#replica(id, replayLog({ id, hardState: disk.hardState, commitSeqno, entries }), nowMs);

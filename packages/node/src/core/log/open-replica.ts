@@ -1,5 +1,5 @@
 /** Creates the consensus replica of a node that founds a service, joins one, or restarts. */
-import { RECOMMENDED_OPTIONS, Replica, type ReplicaOptions, type RestoredState, reachOf } from "@sealane/consensus";
+import { Replica, type ReplicaOptions, type RestoredState, reachOf } from "@sealane/consensus";
 import type { CryptoSuite } from "@sealane/crypto";
 import { seqno, type View, view } from "@sealane/wire";
 import { Reader } from "@sealane/wire/codec";
@@ -30,16 +30,13 @@ export function openReplica(
 ): Replica<LogEntry> {
   const { start, timing, id } = config;
   const replica = new Replica<LogEntry>({
-    ...RECOMMENDED_OPTIONS,
     id,
     electionTimeoutMs: timing.electionTimeoutMs,
     heartbeatMs: timing.heartbeatMs,
     patienceMs: patienceOf(timing),
-    preVote: config.preVote ?? RECOMMENDED_OPTIONS.preVote,
-    leaderStickiness: config.leaderStickiness ?? RECOMMENDED_OPTIONS.leaderStickiness,
-    ...(config.readLease === undefined
-      ? {}
-      : { readLease: { ...config.readLease, clockStepMs: CLOCK_STEP_MS, needsPromises: true } }),
+    preVote: config.preVote ?? true,
+    leaderStickiness: config.leaderStickiness ?? true,
+    ...(config.readLease === undefined ? {} : { readLease: { ...config.readLease, clockStepMs: CLOCK_STEP_MS } }),
     random: uniform(config.suite),
     nowMs,
     ...owner,

@@ -428,13 +428,14 @@ export class ReplicatedLog {
   }
 
   /**
-   * While a reconfiguration is pending, the host also notes how far the ledger is durable. A node
-   * that lost those entries without knowing it could otherwise lead the previous configuration.
+   * With each hard state, the host notes the commit and how far the ledger is durable. That covers
+   * what the replica notes of a reconfiguration.
    */
   #persist(token: number, hasChanged: boolean): void {
-    const { hardState, commitSeqno, configurations } = this.replica;
+    const { reconfiguredBy: _, ...hardState } = this.replica.hardState;
+    const { commitSeqno } = this.replica;
     this.#timer.handlePersist(token);
-    if (!hasChanged && configurations.length <= 1) this.#outputs.push({ type: "persist", token });
+    if (!hasChanged) this.#outputs.push({ type: "persist", token });
     // A gap that has ended is named too, so that a host may merge this into what it has stored.
     else this.#outputs.push({ type: "persist", token, hardState: { ...hardState, gap: hardState.gap, commitSeqno } });
   }
