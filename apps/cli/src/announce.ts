@@ -80,7 +80,8 @@ export async function announce(
   } else if (isFirst) {
     await io.printLine("");
     await io.printLine("The node runs until you press Ctrl-C. Try it in another terminal:");
-    for (const line of firstCommands(flags, node.apiUrl, serviceCertificate)) await io.printLine(`  ${line}`);
+    for (const line of firstCommands(flags, node.apiUrl, serviceCertificate, memberKey))
+      await io.printLine(`  ${line}`);
   }
   if (phase === "pending") {
     await io.printLine("");
@@ -94,14 +95,11 @@ export async function announce(
   }
 }
 
-function firstCommands({ app }: NodeFlags, url: string, certificate: string): string[] {
-  // In PowerShell, `curl` is another command. The curl of Windows asks for a list of revocations.
-  const curl = process.platform === "win32" ? "curl.exe --ssl-no-revoke" : "curl";
-  if (moduleOf(app) !== undefined)
-    return [`${curl} --cacert ${shell.word(certificate)} ${shell.word(`${url}/openapi.json`)}`];
+function firstCommands({ app }: NodeFlags, url: string, certificate: string, memberKey = "MEMBER_KEY.pem"): string[] {
   // The versions of PowerShell differ in what they make of a quote within an argument.
   const value = shell.name === "PowerShell" ? "42" : shell.word('{"name":"Vega"}');
   const variables = shell.setVariables({ SEALANE_URL: url, SEALANE_SERVICE_CERT: certificate });
+  if (moduleOf(app) !== undefined) return [...variables, `sealane status --member-key ${shell.word(memberKey)}`];
   return [...variables, `sealane put ship-1 ${value}`, "sealane get ship-1"];
 }
 

@@ -1,5 +1,5 @@
 /** Reads the application that a module exports, and finds the package that can run it. */
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { dirname, resolve } from "node:path";
@@ -12,21 +12,12 @@ import { CliError } from "./cli-error.js";
 /** This name in the place of a file means the application of audit logs. */
 export const AUDIT_APP = "sealane/audit/app";
 
-/** This name in the place of a file means the default application. */
-export const RECORDS_APP = "records";
-
 /** This name in the place of a file means the default application behind API keys. */
 export const LOG_APP = "sealane/log";
 
-/** @returns undefined for a built-in application. A file may have the name of the default one. */
+/** @returns undefined for the built-in application. */
 export function moduleOf(given: string | undefined): string | undefined {
-  if (given === LOG_APP) return undefined;
-  return given === RECORDS_APP && statSync(given, { throwIfNoEntry: false })?.isFile() !== true ? undefined : given;
-}
-
-/** @returns undefined for the default application, which lets everybody in. */
-export function guardedApp(given: string | undefined): string | undefined {
-  return given === LOG_APP ? given : moduleOf(given);
+  return given === LOG_APP ? undefined : given;
 }
 
 export function appFileOf(given: string): string {
@@ -39,7 +30,8 @@ export function appFileOf(given: string): string {
 /** @throws {CliError} unless the module exports an application. */
 export async function readApp(path: string): Promise<App> {
   if (path === LOG_APP) return (await import("@sealane/node/internal")).logApp;
-  if (moduleOf(path) === undefined) return (await import("@sealane/node")).recordsApp;
+  if (path === "records" && !existsSync(path))
+    throw new CliError("--app takes a file. Leave out --app records, and give --public to let everybody in");
   const app = await importDefault<App>(appFileOf(path));
   if (app?.routes !== undefined && app.name !== undefined) return app as App; // `defineApp` made it
   throw new CliError(`${path} exports no application. Write: export default defineApp({ … })`);
@@ -89,7 +81,7 @@ export async function importLike<Entry>(file: string, name: string, own: () => P
   return (await import(pathToFileURL(theirs).href)) as Entry;
 }
 
-/** @throws NodeError `other-app` if the real run would be refused with this `--app`. */
+/** @throws NodeError `other-app`, `not-public` if the real run would be refused. */
 export async function checkApp(file: string | undefined, dryRun: DryRun): Promise<void> {
   const { requireOwnLedger } = await import("@sealane/node/embedded/internal");
   await requireOwnLedger(file === undefined ? undefined : await readApp(file), dryRun);

@@ -70,14 +70,9 @@ export function userLines({ dir, users }: DevService): string[] {
 }
 
 /** A command that works for this application. */
-export function tryLine(
-  { authenticate, inspect }: App,
-  { dir, urls: [url = ""] }: DevService,
-  program: string,
-): string {
+export function tryLine({ inspect }: App, { dir, urls: [url = ""] }: DevService, program: string): string {
   const certificate = shell.word(certificateFile(dir));
-  if (authenticate.length === 0 && typeof inspect !== "function")
-    return `curl --cacert ${certificate} ${url}/openapi.json`;
+  if (typeof inspect !== "function") return `curl --cacert ${certificate} ${url}/openapi.json`;
   return `${program} status --url ${url} --service-cert ${certificate} --member-key ${shell.word(memberKeyFile(dir))}`;
 }
 

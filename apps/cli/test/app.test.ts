@@ -34,7 +34,7 @@ test("start --app runs the application of a module", async () => {
   expect(await client.call("GET /hello")).toBe("Hello");
 });
 
-test("start refuses a forgotten --app, and takes the default application by its name", async () => {
+test("start refuses a forgotten --app, also with --public", async () => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-app-"));
   onTestFinished(() => rm(dir, { recursive: true }));
   const start = async (...flags: readonly string[]) => {
@@ -45,8 +45,9 @@ test("start refuses a forgotten --app, and takes the default application by its 
     return { code: await ended, err: io.err.join() };
   };
   expect(await start("--app", fileURLToPath(new URL("hello.js", import.meta.url)))).toEqual({ code: 0, err: "" });
-  expect(await start()).toEqual({ code: 1, err: expect.stringContaining("--app records") });
-  expect(await start("--app", "records")).toEqual({ code: 0, err: "" });
+  expect(await start()).toEqual({ code: 1, err: expect.stringContaining("Give that one with --app") });
+  expect(await start("--public")).toEqual({ code: 1, err: expect.stringContaining("Give that one with --app") });
+  expect(await start("--app", "records")).toEqual({ code: 1, err: expect.stringContaining("give --public") });
 });
 
 async function temporaryDir(): Promise<string> {
@@ -81,7 +82,7 @@ test("a dry run refuses the application that the real run refuses", async () => 
     expect(await command(args)).toMatchObject({ code: 1, err: expect.stringContaining("none was given") });
     const other = await command([...args, "--app", "sealane/audit/app"]);
     expect(other).toMatchObject({ code: 1, err: expect.stringContaining("and not to") });
-    for (const app of [hello, "records"]) expect(await command([...args, "--app", app])).toMatchObject({ code: 0 });
+    expect(await command([...args, "--app", hello])).toMatchObject({ code: 0 });
   }
 });
 

@@ -15,7 +15,7 @@ let node: RunningNode;
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), "sealane-append-"));
   const anyPort = { host: "127.0.0.1", port: 0 };
-  node = await startNode({ dataDir: dir, service: { type: "new" }, node: anyPort, api: anyPort });
+  node = await startNode({ dataDir: dir, service: { type: "new" }, public: true, node: anyPort, api: anyPort });
 });
 afterAll(async () => {
   await node.stop();

@@ -18,7 +18,7 @@ test("archived entries are checked, backed up and restored, and those that are g
   const dir = await mkdtemp(join(tmpdir(), "sealane-archived-"));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   const [dataDir, folder] = [join(dir, "node"), join(dir, "archive")];
-  const node = await startNode({ dataDir, service: { type: "new" }, snapshotEvery: 6 });
+  const node = await startNode({ dataDir, service: { type: "new" }, public: true, snapshotEvery: 6 });
   const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
   for (let value = 0; node.state().snapshots.last < 50; value++) await client.put("key", value);
   client.close();

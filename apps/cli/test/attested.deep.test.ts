@@ -230,15 +230,17 @@ describe("an attested service", { timeout: TEST_MS }, () => {
 
   test("is founded, and a lone node that stops says how to recover", async () => {
     const lone = new Machine("lone", "01");
-    await lone.start(["start", ...alice.founds]);
+    await lone.start(["start", "--public", ...alice.founds]);
     await lone.stop("SIGKILL");
-    await expect(lone.start(["start", ...alice.founds])).rejects.toThrow("Recover the service here with the shares");
+    await expect(lone.start(["start", "--public", ...alice.founds])).rejects.toThrow(
+      "Recover the service here with the shares",
+    );
     const plain = await sealane("start", "--data-dir", lone.path);
     expect(plain.err).toContain('ran with "snp" as its attestation');
   });
 
   test("lets in nodes that run what the first one runs", async () => {
-    await a.start(["start", ...alice.founds, ...bob.founds]);
+    await a.start(["start", "--public", ...alice.founds, ...bob.founds]);
     expect(await origin(a, OLD)).toBe(`service key: made in the node ${a.node.nodeId}`);
     for (const machine of [b, c]) {
       await decide("trust", (await machine.start(["join", ...a.service])).nodeId);
@@ -433,7 +435,7 @@ describe("an attested service", { timeout: TEST_MS }, () => {
     await succeeds("ledger", "recover-secrets", b.path, ...alice.decrypts, ...bob.decrypts, "--out", file);
     for (const { key } of JSON.parse(readFileSync(file, "utf8"))) expect(usedKeys()).toContain(key);
     // Without attestation, the same search finds the node's key, the service's key and a secret.
-    const plain = await started(launch(["start", "--data-dir", at("plain"), ...LISTEN, ...alice.founds]));
+    const plain = await started(launch(["start", "--public", "--data-dir", at("plain"), ...LISTEN, ...alice.founds]));
     plain.process.kill("SIGTERM");
     await plain.end;
     expect(
@@ -444,7 +446,7 @@ describe("an attested service", { timeout: TEST_MS }, () => {
 
 test("virtual quotes keep another build out, and are never shown as proof", { timeout: TEST_MS }, async () => {
   const virtual = (name: string) => ["--data-dir", at("virtual", name), ...LISTEN, "--attestation", "virtual"];
-  const first = await started(launch(["start", ...virtual("a"), ...alice.founds]));
+  const first = await started(launch(["start", "--public", ...virtual("a"), ...alice.founds]));
   const service = ["--url", first.apiUrl, "--service-cert", at("virtual", "a", "service.pem")];
   const app = ["--app", fileURLToPath(new URL("hello.js", import.meta.url))];
   const other = await finished(launch(["join", ...service, ...virtual("b"), ...app]));
@@ -463,7 +465,7 @@ test("a node starts after a crash, in a bare environment", { timeout: TEST_MS },
   const bare = { NODE_OPTIONS: "" };
   const flags = ["--data-dir", at("crashed"), ...LISTEN, "--attestation", "virtual"];
   for (const way of [
-    ["start", ...alice.founds],
+    ["start", "--public", ...alice.founds],
     ["recover", "--majority-is-lost"],
   ]) {
     const node = await started(launch([...way, ...flags], bare));

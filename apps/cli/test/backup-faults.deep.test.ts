@@ -35,7 +35,12 @@ async function forgetCommits(dataDir: string, commitSeqno: number): Promise<void
 
 test("every reader of a ledger succeeds beside a busy node with small chunks", async () => {
   const at = await newDirectory();
-  const node = await startNode({ dataDir: at("node"), service: { type: "new", curve: "P-256" }, snapshotEvery: 4 });
+  const node = await startNode({
+    dataDir: at("node"),
+    service: { type: "new", curve: "P-256" },
+    public: true,
+    snapshotEvery: 4,
+  });
   onTestFinished(() => node.stop());
   const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
   onTestFinished(() => client.close());
@@ -105,7 +110,7 @@ test("the backup of a killed embedded ledger has its last confirmed write", asyn
 
 test("a backup fails if confirmed writes may be missing, and still copies what it can", async () => {
   const at = await newDirectory();
-  const cluster = await startCluster({ nodes: 2, curve: "P-256", dir: at("") });
+  const cluster = await startCluster({ public: true, nodes: 2, curve: "P-256", dir: at("") });
   const client = connect(cluster);
   const noted = parseTxId((await client.put("first", 1)).txId).seqno + 1;
   const end = parseTxId((await client.put("second", 2)).txId).seqno + 1;
@@ -162,7 +167,12 @@ test("a backup fails if confirmed writes may be missing, and still copies what i
 async function stoppedNode() {
   const at = await newDirectory();
   const data = at("node");
-  const node = await startNode({ dataDir: data, service: { type: "new", curve: "P-256" }, snapshotEvery: 4 });
+  const node = await startNode({
+    dataDir: data,
+    service: { type: "new", curve: "P-256" },
+    public: true,
+    snapshotEvery: 4,
+  });
   const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
   for (let count = 0; node.state().snapshots.last < 20; count++) await client.put("key", count);
   // The backup must end with a tail, and not with a whole chunk.

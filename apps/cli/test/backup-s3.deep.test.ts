@@ -42,7 +42,7 @@ describe("with SeaweedFS", () => {
   async function write(prefix: string, dataDir = data): Promise<void> {
     const own = { host: HOST, port: 0 };
     const start = { type: prefix === "first" ? "new" : "resume" } as const;
-    const node = await startNode({ dataDir, service: start, node: own, api: own });
+    const node = await startNode({ dataDir, service: start, public: true, node: own, api: own });
     await node.ready;
     const service = ["--url", node.apiUrl, "--service-cert", join(dataDir, "service.pem")];
     expect(await command(["append", "--prefix", prefix, ...service], "1\n2\n3\n")).toMatchObject({ code: 0 });

@@ -9,7 +9,7 @@ import { run } from "../src/cli.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
 
 async function startService(dataDir: string, options: Partial<NodeOptions> = {}) {
-  const node = await startNode({ dataDir, service: { type: "new" }, ...options });
+  const node = await startNode({ dataDir, service: { type: "new" }, public: true, ...options });
   onTestFinished(() => node.stop());
   const service = ["--service-cert", join(dataDir, "service.pem")];
   return {
@@ -131,9 +131,8 @@ test("restores a service up to a transaction, and says before what is lost", asy
 
   const io = new FakeIo();
   const ended = run([...restore, "--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"], io);
-  await expect.poll(() => io.out.length > 0 || io.err.length > preview.out.length + 1).toBe(true);
-  const open = expect.stringContaining("confirm this with --public");
-  expect(io.err).toEqual([open, ...preview.out.map((line) => `sealane: ${line}`)]);
+  await expect.poll(() => io.out.length > 0 || io.err.length > preview.out.length).toBe(true);
+  expect(io.err).toEqual(preview.out.map((line) => `sealane: ${line}`));
   const now = ["--url", JSON.parse(io.out[0] ?? "").apiUrl, "--service-cert", join(restored, "service.pem")];
   expect(await command(["get", "kept-3", ...now])).toMatchObject({ code: 0, out: ['{"line":2}'] });
   expect(await command(["get", "regretted-1", ...now])).toMatchObject({ code: 1 });

@@ -7,4 +7,6 @@ const pages = [
   new URL("../../../docs/reference/client.md", import.meta.url),
 ];
 for (const page of pages)
-  runWithService(page, new URL("..", import.meta.url), () => startCluster({ nodes: 2, electionTimeoutMs: 60_000 }));
+  runWithService(page, new URL("..", import.meta.url), () =>
+    startCluster({ public: true, nodes: 2, electionTimeoutMs: 60_000 }),
+  );

@@ -85,7 +85,16 @@ export async function startAttested(
   const standIn = { verifyQuote, files: machine({ measurement: MEASUREMENT }).files };
   const timing = { electionTimeoutMs: 60_000, heartbeatMs: 50, commitTimeoutMs: 30_000 };
   const attestation = { type: "snp", standIn } as const;
-  const node = await startNode({ ...timing, node: listen, api: listen, ...options, dataDir, service, attestation });
+  const node = await startNode({
+    ...timing,
+    public: true,
+    node: listen,
+    api: listen,
+    ...options,
+    dataDir,
+    service,
+    attestation,
+  });
   node.closed.catch(() => {}); // A test that expects a failure waits for it.
   nodes.push(node);
   const certificate = at(`${node.nodeId}.pem`);

@@ -20,7 +20,7 @@ test("only one of two containers with the same directory runs the node", async (
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   /** Waits until the node has printed its line of JSON, or has ended. */
   const start = async () => {
-    const process = launch(["start", "--data-dir", dir, ...ANY_PORT], {}, CONTAINER);
+    const process = launch(["start", "--public", "--data-dir", dir, ...ANY_PORT], {}, CONTAINER);
     onTestFinished(() => void process.kill("SIGKILL"));
     const end = finished(process);
     const line = process.stdout === null ? [] : await Promise.race([once(process.stdout, "data"), end.then(() => [])]);

@@ -20,7 +20,7 @@ async function damagedNode() {
   const dir = await mkdtemp(join(tmpdir(), "sealane-damaged-past-"));
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   const options = { dataDir: join(dir, "node"), cacheBytes: 16_384, snapshotEvery: 6 };
-  const node = await startNode({ ...options, service: { type: "new" } });
+  const node = await startNode({ ...options, service: { type: "new" }, public: true });
   const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
   for (let value = 0; node.state().snapshots.last < 50; value++) await client.put("key", value);
   client.close();

@@ -23,6 +23,7 @@ const [certificate = "", encryptionKey = ""] = [signing, encryption].map(({ publ
   String(publicKey.export({ type: "spki", format: "pem" })),
 );
 const node = await startNode({
+  public: true,
   dataDir: join(dir, "node"),
   service: { type: "new", members: [{ certificate, encryptionKey }] },
   attestation: { type: "snp", standIn: { verifyQuote: amd.verifyQuote, files: amd.machine().files } },

@@ -128,7 +128,7 @@ test("commands use a folder with and without its program, and after a restore", 
   const trust = ["--service-cert", at("ledger/service.pem")];
   const again = ["--data-dir", at("again")];
   const node = await started(
-    launch(["restore", at("backup"), "--secrets", at("secrets"), ...trust, ...again, "--json", ...LISTEN]),
+    launch(["restore", at("backup"), "--secrets", at("secrets"), ...trust, ...again, "--public", "--json", ...LISTEN]),
   );
   onTestFinished(() => void node.process.kill("SIGKILL"));
   expect(await run(0, "get", "b", ...again)).toBe("3"); // It has ports now.

@@ -78,7 +78,7 @@ async function phaseOf({ apiUrl }: StartedNode): Promise<string> {
 }
 
 test("start, join, trust, append, get, status, stop, resume, verify", async () => {
-  const first = await node("start", "--data-dir", join(dir, "n0"), ...ANY_PORT);
+  const first = await node("start", "--public", "--data-dir", join(dir, "n0"), ...ANY_PORT);
   expect(first).toMatchObject({ phase: "active", resumed: false, memberKey: join(dir, "n0", "member0.private.pem") });
   const at = ["--url", first.apiUrl, ...certificate];
   const joinArgs = ["join", ...at, "--data-dir", join(dir, "n1"), ...ANY_PORT];
@@ -269,7 +269,7 @@ async function verifyOffline(key: string): Promise<void> {
 }
 
 test("every node of a service is replaced while records are written", async () => {
-  const founder = await node("start", "--data-dir", join(dir, "r0"), ...ANY_PORT);
+  const founder = await node("start", "--public", "--data-dir", join(dir, "r0"), ...ANY_PORT);
   const service = ["--service-cert", join(dir, "r0", "service.pem")];
   const memberKey = ["--member-key", founder.memberKey ?? ""];
   const statusOf = async ({ apiUrl }: StartedNode) => {
@@ -357,7 +357,7 @@ test("every node of a service is replaced while records are written", async () =
 test("recover continues a service with the node that is left", async () => {
   const lost = join(dir, "lost0");
   const left = join(dir, "left1");
-  const first = await node("start", "--data-dir", lost, ...ANY_PORT);
+  const first = await node("start", "--public", "--data-dir", lost, ...ANY_PORT);
   const service = ["--service-cert", join(lost, "service.pem")];
   const at = ["--url", first.apiUrl, ...service];
   const second = await node("join", ...at, "--data-dir", left, ...ANY_PORT);
@@ -415,7 +415,7 @@ test("a backup that was made under load restores a service whose nodes are all l
   const secrets = join(dir, "backup-secrets.json");
   const data = join(dir, "backed0");
   const other = join(dir, "backed1");
-  const first = await node("start", "--data-dir", data, ...ANY_PORT);
+  const first = await node("start", "--public", "--data-dir", data, ...ANY_PORT);
   const service = ["--service-cert", join(data, "service.pem")];
   const at = ["--url", first.apiUrl, ...service];
   const second = await node("join", ...at, "--data-dir", other, ...ANY_PORT);
@@ -488,7 +488,7 @@ test("a backup that was made under load restores a service whose nodes are all l
 });
 
 test("verify names the first bad entry of a changed ledger", async () => {
-  const { end, process } = await node("start", "--data-dir", join(dir, "changed"), ...ANY_PORT);
+  const { end, process } = await node("start", "--public", "--data-dir", join(dir, "changed"), ...ANY_PORT);
   process.kill("SIGTERM");
   await end;
   const chunk = join(dir, "changed", "ledger", "ledger_1");
@@ -501,7 +501,7 @@ test("verify names the first bad entry of a changed ledger", async () => {
 });
 
 test("a node with another service's certificate cannot join", async () => {
-  const service = await node("start", "--data-dir", join(dir, "service"), ...ANY_PORT);
+  const service = await node("start", "--public", "--data-dir", join(dir, "service"), ...ANY_PORT);
   const notBefore = new Date();
   const times = { notBefore, notAfter: new Date(notBefore.getTime() + 86_400_000) };
   const foreign = createServiceIdentity(nativeSuite, { name: "another service", ...times });

@@ -33,7 +33,7 @@ test.skipIf(process.platform === "win32")(
   async () => {
     const dir = await mkdtemp(join(tmpdir(), "first steps-")); // a shell needs quotes for it
     onTestFinished(() => rm(dir, { recursive: true }));
-    const told = await start(["start", "--data-dir", join(dir, "node0")], /sealane get/);
+    const told = await start(["start", "--public", "--data-dir", join(dir, "node0")], /sealane get/);
     const [settings = "", put = "", get = ""] = told.slice(-3);
     const env = Object.fromEntries(
       [...settings.matchAll(/(SEALANE_\w+)=(?:'([^']*)'|(\S+))/g)].map(([, name, quoted, plain]) => [

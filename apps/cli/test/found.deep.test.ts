@@ -73,7 +73,7 @@ test.runIf(process.platform === "linux")(
   async () => {
     const at = await newDirectory();
     const ports = await holdPorts();
-    const flags = ["--hosts", HOSTS.join(), "--members", "alice,bob,carol", "--user", "ada", "--role", "pilot"];
+    const flags = ["--hosts", HOSTS.join(), "--members", "alice,bob,carol", "--user", "ada", "--role", "read"];
     const made = await sealane(["found", at("s"), ...flags, ...ports.flags]);
     expect(made).toMatchObject({ code: 0, stderr: "", stdout: await readFile(at("s/README.txt"), "utf8") });
     expect(await ports.release()).toBe(0);

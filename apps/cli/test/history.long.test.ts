@@ -31,7 +31,14 @@ async function copyOf(name: string, copy: string) {
 beforeAll(async () => {
   dir = await mkdtemp(join(tmpdir(), "sealane-history-"));
   const start = (name: string, type: string) =>
-    startNode({ dataDir: path(name), service: { type }, node: LOOPBACK, api: LOOPBACK, snapshotEvery: 12 });
+    startNode({
+      dataDir: path(name),
+      service: { type },
+      public: true,
+      node: LOOPBACK,
+      api: LOOPBACK,
+      snapshotEvery: 12,
+    });
   async function write(node, values: readonly unknown[]) {
     await node.ready;
     const client = connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });

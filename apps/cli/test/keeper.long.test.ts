@@ -228,8 +228,8 @@ test("a start that would end time stamps or a backup, or fork that backup, is re
   await rename(at("newest"), at("ledger"));
   expect(await refusal("--backup-to", at("ledger/backup"))).toMatch(/must lie apart from the folder/);
 
-  const plain = await sealane(["start", "--data-dir", at("plain"), "--backup-to", at("other")]);
-  expect(plain).toMatchObject({ code: 2, stderr: expect.stringContaining("need --app sealane/log") });
+  const plain = await sealane(["start", "--public", "--data-dir", at("plain"), "--backup-to", at("other")]);
+  expect(plain).toMatchObject({ code: 2, stderr: expect.stringContaining("only without --public") });
 
   // Release 0.5.0 has left no such notes.
   for (const name of ["checkpoints", "backup"]) await rm(at(`ledger/backing-up/${name}-settings.note`));

@@ -40,7 +40,7 @@ test("a late backup shows how far it is, and leaves the service no node to spare
   const dir = await mkdtemp(join(tmpdir(), "sealane-late-"));
   onTestFinished(() => rm(dir, { recursive: true }));
   const hold = holdable(join(dir, "node2", "ledger"));
-  const cluster = await startCluster({ dir, electionTimeoutMs: 60_000 });
+  const cluster = await startCluster({ public: true, dir, electionTimeoutMs: 60_000 });
   onTestFinished(() => cluster.stop());
   const [primary, other, late] = cluster.nodes;
   const client = connect({ ...cluster, urls: [primary.apiUrl] });

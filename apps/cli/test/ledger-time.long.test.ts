@@ -37,7 +37,7 @@ async function start(args: readonly string[], dataDir: string, NODE_OPTIONS = ""
 
 test("a ledger whose time is ahead is reported, until a restore cuts the late entries off", async () => {
   const at = await newDirectory();
-  let node = await start(["start"], at("node"));
+  let node = await start(["start", "--public"], at("node"));
   const [lastTrue = ""] = /\d+\.\d+/.exec((await ok("put", "a", "1", ...node.service)).join()) ?? [];
   await node.stop();
   // After a restart, a single node cannot tell a wrong clock from a pause of a year.

@@ -138,7 +138,9 @@ test("a served folder can be opened again, and is then served without any flag",
   await folder.append("second");
   await folder.close();
   expect(await ok("events", "--data-dir", at("ledger"))).toHaveLength(2);
-  const node = await serve(["--app", "records", "--public"]);
+  const refused = await command(["start", "--public", "--data-dir", at("ledger")]);
+  expect(refused).toMatchObject({ code: 1, err: expect.stringContaining("nothing can make it public") });
+  const node = await serve([]);
   await expectClosed(await setting());
   expect(await ok("events", "--url", await setting())).toHaveLength(2);
   expect([node.io.err, existsSync(at("ledger/embedded.json"))]).toEqual([[], false]);
@@ -237,27 +239,20 @@ test("a folder's backup gets ports only with a choice, or with a warning as in r
     "--node",
     `${HOST}:0`,
   ];
-  const choice = /everybody who reaches .* --app sealane\/log, or confirm this with --public/;
-  for (const more of [[], ["--dry-run"], ["--app", "records"]])
-    expect(await command([...restore("refused"), ...key, ...more])).toMatchObject({
+  const choice = /give --public once.* --app sealane\/log once/;
+  for (const more of [key, secrets, [...key, "--dry-run"]])
+    expect(await command([...restore("refused"), ...more])).toMatchObject({
       code: 1,
       err: expect.stringMatching(choice),
     });
   await expectClosed((await begin([...restore("log"), ...key, "--app", "sealane/log"]).advice("join"))[2] ?? "");
-  for (const [name, ...flags] of [
-    ["public", ...key, "--public"],
-    ["as before", ...secrets],
-  ]) {
-    const node = begin([...restore(name), ...flags, "--json"]);
-    await node.until("apiUrl");
-    expect(choice.test(node.said()), name).toBe(name === "as before");
-  }
+  await begin([...restore("refused"), ...key, "--public", "--json"]).until("apiUrl");
 });
 
 test("a log that `found` has made starts as a log with its settings", async () => {
   const at = await newDirectory();
   const places = ["--hosts", `${HOST},${HOST},${HOST}`, "--node-port", "19000", "--api-port", "19100"];
-  await ok("found", at("log"), "--app", "sealane/log", "--members", "ada", ...places);
+  await ok("found", at("log"), "--members", "ada", ...places);
   const node = begin(["start", "--data-dir", at("log/node0"), "--config", at("log/node0/settings.yaml")]);
   await node.until("The service has 3 nodes");
 });

@@ -207,7 +207,7 @@ beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), "sealane-faults-"));
   await mkdir(join(root, "first"));
   const within = [...SMALL_DISK, MOUNT, join(root, "first")];
-  first = await start(["start"], "first", within, CERTIFICATES_END);
+  first = await start(["start", "--public"], "first", within, CERTIFICATES_END);
   // While it is alone, no other node can lead and replace its certificates.
   await logs(first, { event: "certificate", certificate: "service", level: "warn" });
   await shows(first, "/ready", "200 ready: the service can commit\n  The certificate of the service ends on");

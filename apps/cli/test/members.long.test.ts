@@ -35,7 +35,7 @@ beforeAll(async () => {
     ...["--member-encryption-key", file(`${name}.enc.pem`)],
   ]);
   const ports = ["--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"];
-  const ended = run(["start", "--data-dir", file("node0"), ...founders, ...ports], io);
+  const ended = run(["start", "--public", "--data-dir", file("node0"), ...founders, ...ports], io);
   await io.spoken;
   expect(io.err).toEqual([]);
   at = ["--url", JSON.parse(io.out[0] ?? "").apiUrl, "--service-cert", file("node0/service.pem")];

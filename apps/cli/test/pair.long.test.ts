@@ -51,7 +51,7 @@ async function eventually(args: readonly string[], fits: (ended: Ended) => boole
 }
 
 test("a second node joins, and without it the service says that it has no quorum", async () => {
-  const first = await startNode("start", "--data-dir", join(dir, "n0"), "--monitor", "127.0.0.1:0");
+  const first = await startNode("start", "--public", "--data-dir", join(dir, "n0"), "--monitor", "127.0.0.1:0");
   // People type localhost, but the certificate is for 127.0.0.1.
   const localhost = first.apiUrl.replace("127.0.0.1", "localhost");
   const service = ["--service-cert", join(dir, "n0", "service.pem")];
@@ -96,7 +96,7 @@ test("a second node joins, and without it the service says that it has no quorum
 
 test("with --read-lease, the primary answers a read without asking the other node", async () => {
   const lease = ["--read-lease", "1"];
-  const first = await startNode("start", "--data-dir", join(dir, "lease0"), ...lease);
+  const first = await startNode("start", "--public", "--data-dir", join(dir, "lease0"), ...lease);
   const service = ["--service-cert", join(dir, "lease0", "service.pem")];
   const at = ["--url", first.apiUrl, ...service];
   const second = await startNode("join", ...at, "--data-dir", join(dir, "lease1"), ...lease);
@@ -111,7 +111,7 @@ test("with --read-lease, the primary answers a read without asking the other nod
 });
 
 test("while one of three nodes is dead, only that one can be removed, and --preview says so", async () => {
-  const first = await startNode("start", "--data-dir", join(dir, "three0"), "--curve", "P-256");
+  const first = await startNode("start", "--public", "--data-dir", join(dir, "three0"), "--curve", "P-256");
   const service = ["--service-cert", join(dir, "three0", "service.pem")];
   const at = ["--url", first.apiUrl, ...service];
   const member = ["--member-key", first.memberKey];

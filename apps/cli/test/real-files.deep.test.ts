@@ -61,7 +61,7 @@ describe("files from OpenSSL", () => {
       cat root.crt ada.crt > chain.crt`);
     const member = ["--member-cert", file("chain.crt"), "--member-encryption-key", file("rsa.pub")];
     node = await started(
-      launch(["start", "--data-dir", file("node0"), ...member, "--election-timeout", "5s", ...PORTS]),
+      launch(["start", "--public", "--data-dir", file("node0"), ...member, "--election-timeout", "5s", ...PORTS]),
     );
     sh("openssl x509 -in node0/service.pem -text > service.txt; echo >> service.txt");
     env = { SEALANE_URL: node.apiUrl, SEALANE_SERVICE_CERT: file("service.txt"), SOFTHSM2_CONF: file("softhsm2.conf") };
@@ -216,7 +216,7 @@ describe("files from OpenSSL", () => {
   test("a node that continues names the options that it cannot follow, and follows the others", async () => {
     const run = async (...flags: string[]) => {
       const again = await started(
-        launch(["start", "--data-dir", file("again"), "--json", ...flags], { SEALANE_LOG_JSON: "true" }),
+        launch(["start", "--public", "--data-dir", file("again"), "--json", ...flags], { SEALANE_LOG_JSON: "true" }),
       );
       again.process.kill();
       return again.end;

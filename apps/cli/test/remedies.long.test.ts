@@ -24,6 +24,7 @@ const [certificate = "", encryptionKey = ""] = [signing, generateKeyPairSync("rs
   ({ publicKey }) => String(publicKey.export({ type: "spki", format: "pem" })),
 );
 const node = await startNode({
+  public: true,
   dataDir: join(dir, "node"),
   service: { type: "new", members: [{ certificate, encryptionKey }] },
   attestation: on(WEAK),

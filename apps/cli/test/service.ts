@@ -1,4 +1,5 @@
 /** Services of real processes in a temporary directory, for the tests of proofs. */
+import { existsSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,15 +28,17 @@ export async function ok(...args: readonly string[]): Promise<readonly string[]>
 
 export const fails = (why: RegExp): object => ({ code: 1, out: [], err: expect.stringMatching(why) });
 
-/** Runs a node until the test ends. */
+/** Runs a node until the test ends. A new service without `--app` is public. */
 export async function run(dataDir: string, ...args: readonly string[]) {
+  const isNew = args[0] === "start" && !existsSync(join(dataDir, "node.json"));
+  const access = isNew && !args.includes("--app") ? ["--public"] : [];
   const {
     process: child,
     end,
     apiUrl,
     monitorUrl,
     nodeId,
-  } = await started(launch([...args, "--data-dir", dataDir, "--json"]));
+  } = await started(launch([...args, ...access, "--data-dir", dataDir, "--json"]));
   const isJoining = args[0] === "join";
   const certificate = isJoining ? (args[args.indexOf("--service-cert") + 1] ?? "") : join(dataDir, "service.pem");
   const serviceCertificate = await readFile(certificate, "utf8");

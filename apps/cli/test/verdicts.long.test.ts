@@ -35,7 +35,13 @@ const original = (nodes: number): string => join(root, `${nodes}`, "node0");
 beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), "sealane-verdicts-"));
   for (const nodes of [1, 3]) {
-    const cluster = await startCluster({ nodes, dir: join(root, `${nodes}`), curve: "P-256", snapshotEvery: 40 });
+    const cluster = await startCluster({
+      public: true,
+      nodes,
+      dir: join(root, `${nodes}`),
+      curve: "P-256",
+      snapshotEvery: 40,
+    });
     const client = connect(cluster);
     // A snapshot ends the first chunk.
     for (let count = 0; count < 100 && !cluster.nodes[0].state().snapshots.last; count++)

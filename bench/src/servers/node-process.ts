@@ -22,7 +22,7 @@ const functions = {
     const flag: string | undefined = defaults && (await import(defaults)).NODE_V8_FLAG;
     if (flag !== undefined) setFlagsFromString(flag);
     const start: typeof startNode = (await import(entry)).startNode;
-    node = await start(options);
+    node = await start({ ...options, public: true });
     const { nodeId, serviceCertificate = "" } = node;
     return { nodeId, serviceCertificate };
   },

@@ -8,7 +8,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { all } from "./support.js";
 
 test.each([false, true])("a repeated append or batch runs once, and gets its answer (gather: %s)", async (gather) => {
-  const cluster = await startCluster({ nodes: 1 });
+  const cluster = await startCluster({ public: true, nodes: 1 });
   onTestFinished(() => cluster.stop());
   const lost = new Set();
   async function fetch(url, { method, headers, body }) {

@@ -75,12 +75,6 @@ export function eventLine(event: NodeEvent): LogLine | undefined {
         "Stop all nodes, upgrade all of them, and start them again.";
       return { level: "error", message, fields: { event: "old-release", node: event.peer } };
     }
-    case "no-application": {
-      const message =
-        "This node has no application, and its ledger names none. So everybody may read and write. " +
-        "Give your application with --app, or confirm the default one with --app records.";
-      return { level: "warn", message, fields: { event: event.type } };
-    }
     case "formats": {
       const { formats } = event;
       const text = `The service uses formats ${formats} now. Nodes can no longer go back to a release without them.`;

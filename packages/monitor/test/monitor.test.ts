@@ -40,7 +40,7 @@ async function start(service: NodeOptions["service"]): Promise<Watched> {
   const dataDir = join(await temporaryDir(), "node");
   const { monitor, lines } = await monitorFor(dataDir);
   const { observer } = monitor;
-  const node = await startNode({ dataDir, service, observer, electionTimeoutMs: 500, heartbeatMs: 50 });
+  const node = await startNode({ dataDir, service, public: true, observer, electionTimeoutMs: 500, heartbeatMs: 50 });
   node.closed.catch(() => {});
   onTestFinished(() => node.stop());
   monitor.watch(node);
@@ -70,7 +70,13 @@ test("without a port and an SDK, a node makes events for the log, and none for i
   onTestFinished(() => monitor.stop());
   const types = new Set<string>();
   const observer = ({ type }: { type: string }) => void types.add(type);
-  const node = await startNode({ dataDir, service: { type: "new" }, observer, observeTraffic: monitor.observeTraffic });
+  const node = await startNode({
+    dataDir,
+    service: { type: "new" },
+    public: true,
+    observer,
+    observeTraffic: monitor.observeTraffic,
+  });
   onTestFinished(() => node.stop());
   await node.ready;
   expect([types.has("role"), types.has("commit")]).toEqual([true, false]);

@@ -21,7 +21,7 @@ test("Prometheus reads the metrics of a node", async () => {
   onTestFinished(() => rm(dir, { recursive: true, force: true }));
   const dataDir = join(dir, "node");
   const monitor = await startMonitor({ dataDir, listen: { host: "127.0.0.1", port: 0 } });
-  const node = await startNode({ dataDir, service: { type: "new" }, observer: monitor.observer });
+  const node = await startNode({ dataDir, service: { type: "new" }, public: true, observer: monitor.observer });
   onTestFinished(() => node.stop());
   monitor.watch(node);
 

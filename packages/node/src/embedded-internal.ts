@@ -2,4 +2,4 @@
 export { NODE_FILES } from "@sealane/ledger/names/internal";
 export { naming } from "./app/naming.js";
 export { requireAccess } from "./host/directory/small-files.js";
-export { type DryRun, recordedAppAt, requireOwnLedger } from "./host/dry-run.js";
+export { type DryRun, requireOwnLedger, wasClosedLater } from "./host/dry-run.js";

@@ -1,5 +1,6 @@
 /** Entry point `@sealane/node/internal`, for sibling packages. It is not promised. */
 
+export { mayBePublic } from "./app/app-claim.js";
 export { logApp } from "./app/log/log-app.js";
 export { unknownRoleText } from "./app/log/roles.js";
 export type { KeeperQuestion } from "./core/features/keeper/keeper.js";
@@ -11,7 +12,7 @@ export type { KeeperLine } from "./host/keeper-line.js";
 export { keeperLineOf } from "./host/local-node.js";
 export type { NodePorts, PortHandlers } from "./host/ports.js";
 export { type RepairedFiles, repairFiles } from "./host/repair/repair-files.js";
-export { servesLog } from "./host/served-log.js";
+export { FIRST_USER, servesLog } from "./host/served-log.js";
 export { settingOf } from "./host/setting-file.js";
 export { type Clock, pause } from "./host/shared/clock.js";
 export {

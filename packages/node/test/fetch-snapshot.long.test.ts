@@ -35,7 +35,7 @@ const identity = joinerIdentity(suite, keys, "127.0.0.1");
 
 /** Founds a service and takes a snapshot of it. @returns the snapshot and the service's keys. */
 async function makeSnapshot(dataDir: string): Promise<Given> {
-  const node = await startNode({ dataDir, service: { type: "new" }, snapshotEvery: 5 });
+  const node = await startNode({ dataDir, service: { type: "new" }, public: true, snapshotEvery: 5 });
   const names = async () => (await readdir(join(dataDir, "snapshots"))).filter((name) => name.endsWith("committed"));
   for (let value = 0; (await names()).length === 0; value++) await call(node, "PUT", "/records/k", { value });
   await node.stop();

@@ -45,7 +45,7 @@ async function postgresIn(dir: string, programs: string) {
 }
 
 async function service() {
-  const cluster = await startCluster({ nodes: 3 });
+  const cluster = await startCluster({ public: true, nodes: 3 });
   const client = connect(cluster);
   onTestFinished(async () => {
     client.close();

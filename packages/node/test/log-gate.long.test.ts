@@ -1,6 +1,6 @@
 /**
- * Without the right key, no route of a log gives an event, a caller or a user, or takes a write.
- * The routes come from the table of rights and from the application, so a new one is tried too.
+ * Without the right key, no route of a new service gives an event, a caller or a user, or takes a
+ * write. The routes come from the table of rights and from the application, so a new one is tried.
  */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
@@ -56,7 +56,7 @@ const FOR_EVERY_KEY = /^GET \/node\/(network|time|backup|checkpoints)/;
 const ABSENT = /attestation|remedies|checkpoints\/|backup/;
 
 const world = sharedByTests(async () => {
-  const primary = await found({ app: logApp, snapshotEvery: 10 });
+  const primary = await found({ public: false, snapshotEvery: 10 });
   await addUser(primary, "secret-user");
   await addUser(primary, "revoked");
   await addUser(primary, "neighbour", "log:acm", "log:acme2", "log:acme/eu");
@@ -72,7 +72,7 @@ const world = sharedByTests(async () => {
     "the primary": primary,
     "a backup": await joined(primary, { app: logApp }),
     "a joiner without an application": await joined(primary, joining(primary, "beginning")),
-    "a joiner that asks for the open application": await joined(primary, { app: recordsApp }),
+    "a joiner that names the default application": await joined(primary, { app: recordsApp }),
   };
   return { primary, nodes, txId: txId as string };
 });
@@ -111,7 +111,7 @@ describe.each([
   "the primary",
   "a backup",
   "a joiner without an application",
-  "a joiner that asks for the open application",
+  "a joiner that names the default application",
 ] as const)("%s", (which) => {
   test.each(Object.entries(STRANGERS))("gives nothing and takes nothing with %s", async (_, headers) => {
     const { primary, nodes, txId } = world();

@@ -33,7 +33,7 @@ it.each([
   [{}, "forbidden"],
   [{ development: true }, "top secret"],
 ])("each real node with the options %o answers a question about a private map with: %s", async (options, expected) => {
-  const cluster = await startCluster({ app: appWith(), nodes: 2, ...options });
+  const cluster = await startCluster({ public: true, app: appWith(), nodes: 2, ...options });
   onTestFinished(() => cluster.stop());
   for (const url of cluster.urls) {
     const client = connect({ ...cluster, urls: [url] });

@@ -18,7 +18,7 @@ async function oldDirectory(): Promise<string> {
 
 it("a node of an early version comes back with its records, and takes writes", async () => {
   const dir = await oldDirectory();
-  const opened = await resume(dir, { node: anyPort, api: anyPort });
+  const opened = await resume(dir, { public: true, node: anyPort, api: anyPort });
   await put(opened, "new", "kept");
   expect(await get(opened, "ship-25")).toEqual({ name: "ship 25", berth: 25 });
   expect(await get(opened, "two-1")).toEqual({ name: "with two", berth: 2 });

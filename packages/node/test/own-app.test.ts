@@ -27,10 +27,10 @@ const stopped = sharedByTests(async () => {
 });
 
 /** Starts a node that is alone, waits until it has committed a write, and stops it. */
-async function runOnce(dir, app, path = "/accounts/1") {
+async function runOnce(dir, app) {
   const own = await resume(dir, { app, electionTimeoutMs: 100 });
   await settled(own.node);
-  expect((await call(own.node, "PUT", path, path.startsWith("/records") ? { value: 1 } : undefined)).status).toBe(200);
+  expect((await call(own.node, "PUT", "/accounts/1")).status).toBe(200);
   await own.node.stop();
 }
 
@@ -38,7 +38,7 @@ test.each(["new", "resume", "recover"])("%s refuses a forgotten application and 
   const dataDir = await copyOf(stopped());
   await expect(WatchedNode.start({ dataDir, service: { type } })).rejects.toMatchObject({
     ...OTHER_APP,
-    message: expect.stringMatching(/belongs to the application "bank", and none was given.*--app records/),
+    message: expect.stringMatching(/belongs to the application "bank", and none was given.*with --app/),
   });
   await expect(WatchedNode.start({ dataDir, service: { type }, app: shop })).rejects.toMatchObject({
     ...OTHER_APP,
@@ -47,10 +47,9 @@ test.each(["new", "resume", "recover"])("%s refuses a forgotten application and 
   await runOnce(dataDir, bank);
 });
 
-test("the default application runs if it is named, and the ledger stays protected", async () => {
+test("no option puts the default application in front of another one's data", async () => {
   const dir = await copyOf(stopped());
-  await runOnce(dir, recordsApp, "/records/1");
-  await expect(resume(dir)).rejects.toMatchObject(OTHER_APP);
+  await expect(resume(dir, { app: recordsApp, public: true })).rejects.toMatchObject(OTHER_APP);
 });
 
 test("an application is renamed with `formerNames`", async () => {

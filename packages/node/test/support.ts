@@ -14,6 +14,7 @@ import { base64, fieldsOf, fromBase64, type NodeId, parseAddress, seqno } from "
 import { ballotBytes, type GovernanceAction } from "@sealane/wire/api";
 import { Agent, fetch } from "undici";
 import { beforeAll, expect, onTestFinished } from "vitest";
+import { logApp } from "../src/app/log/log-app.js";
 import { type NodeEvent, type NodeOptions, type RunningNode, startNode, type WebOptions } from "../src/index.js";
 
 /**
@@ -106,7 +107,9 @@ export class WatchedNode {
     const comesBack = type === "resume" || type === "recover";
     const listen = comesBack ? {} : { node: LISTEN, api: LISTEN };
     const observer = (event: NodeEvent) => events.add(event);
-    const node = await startNode({ ...TIMING, ...listen, ...options, dataDir, observer });
+    // Most tests call their service without a key.
+    const isPublic = type === "new" && options.app !== logApp && (options.app?.authenticate.length ?? 0) === 0;
+    const node = await startNode({ ...TIMING, ...listen, public: isPublic, ...options, dataDir, observer });
     node.closed.catch(() => {});
     atEnd(() => node.stop());
     return new WatchedNode(node, dataDir, events);

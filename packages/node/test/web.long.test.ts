@@ -36,7 +36,7 @@ test("a page of a listed site uses the service, also when a node fails, and othe
   const own = await site();
   const foreign = await site();
   const { web, certificate } = await webPort(own);
-  const cluster = await startCluster({ nodes: 3, web });
+  const cluster = await startCluster({ public: true, nodes: 3, web });
   onTestFinished(() => cluster.stop());
   const urls = cluster.nodes.map(({ webAddress }) => `https://${webAddress}`);
   // The browser trusts this key and no other, so not those of the nodes.

@@ -15,7 +15,7 @@ let serviceCertificate = "";
 
 beforeAll(async () => {
   dataDir = await mkdtemp(join(tmpdir(), "sealane-operated-"));
-  const node = await startNode({ dataDir, service: { type: "new" } });
+  const node = await startNode({ dataDir, service: { type: "new" }, public: true });
   await node.ready;
   await node.stop();
   serviceCertificate = await readFile(join(dataDir, "service.pem"), "utf8");

@@ -8,7 +8,7 @@ import { temporary } from "./temporary.js";
 
 test("a check is repeated only for entries that a running node has not committed", async () => {
   const at = await temporary();
-  const node = await startNode({ dataDir: at("node"), service: { type: "new" } });
+  const node = await startNode({ dataDir: at("node"), service: { type: "new" }, public: true });
   await node.ready;
   await node.stop();
   const [chunk, state] = [at("node/ledger/ledger_1"), at("node/state.json")];

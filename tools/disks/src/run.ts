@@ -48,6 +48,7 @@ export async function run(seed: number): Promise<Run> {
     wrapping: simulatedKeyWrapping(randomBytes),
     // Small limits give a short run several chunks, snapshots and checkpoints.
     options: {
+      public: true,
       snapshotEvery: random.pick([12, 40, 10_000]),
       cacheBytes: random.pick([16_384, 65_536, 2 ** 26]),
       scrubEveryMs: random.pick([2_000, 8_000]),

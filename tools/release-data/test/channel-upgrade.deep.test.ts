@@ -33,7 +33,7 @@ test("a service of 0.4.0 ends on version 3 under load, also with nodes that were
   const { clients, expectProgress, finish } = startLoad(service, library);
   const upgrade = async (node: NodeProcess) => {
     expect(await node.stop()).toBe(0);
-    await service.resume(TODAY, [node]);
+    await service.resume(TODAY, [node], "--public");
     await expectProgress();
   };
   const fetching = fetchingClient({ name: "today", library: { client: { connect } } }, service.server());
@@ -53,7 +53,7 @@ test("a service of 0.4.0 ends on version 3 under load, also with nodes that were
   expect(await third.stop()).toBe(0);
   await expectProgress();
   expect(await formats()).toBe(3);
-  await service.resume(TODAY, [third]);
+  await service.resume(TODAY, [third], "--public");
   await until(async () => (await formats()) === FORMATS_NEWEST);
   await expectProgress();
 
@@ -63,7 +63,7 @@ test("a service of 0.4.0 ends on version 3 under load, also with nodes that were
   await until(() => service.nodes.every(({ log }) => log.includes(advice)));
   expect(await versionsAt(spare)).toEqual({});
   expect(await spare.stop()).toBe(0);
-  await spare.start(TODAY, "start");
+  await spare.start(TODAY, "start", "--public");
   await until(async () => (await ask(spare, "/node/upgrade")).formats === FORMATS_NEWEST);
   await expectProgress();
   await finish();

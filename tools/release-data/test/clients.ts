@@ -10,7 +10,13 @@ import { FIRST_RELEASE, PATIENCE_MS, type Programs, until, voting } from "../src
 import { programsOf, TODAY, temporaryDir } from "./support.js";
 
 export async function start(dataDir: string, options: Partial<NodeOptions> = {}): Promise<RunningNode> {
-  const node = await startNode({ dataDir, service: { type: "new" }, electionTimeoutMs: PATIENCE_MS, ...options });
+  const node = await startNode({
+    dataDir,
+    service: { type: "new" },
+    public: true,
+    electionTimeoutMs: PATIENCE_MS,
+    ...options,
+  });
   onTestFinished(() => node.stop());
   return node;
 }

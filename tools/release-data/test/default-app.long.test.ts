@@ -2,10 +2,10 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { open } from "@sealane/embedded";
-import { type App, recordsApp, startNode } from "@sealane/node";
+import { startNode } from "@sealane/node";
 import { expect, test } from "vitest";
 import { LINUX, openedOn } from "../../../packages/embedded/test/processes/system.js";
-import { untilActive } from "../src/programs.js";
+import { commit } from "../src/ask.js";
 import { dataOf, freeAddress, libraryOf, temporaryDir } from "./support.js";
 
 async function hasName(folder: string): Promise<boolean> {
@@ -33,21 +33,19 @@ test("a folder without callers gets the name once 0.5.0 can no longer open it", 
   expect(await hasName(folder)).toBe(true);
 });
 
-test("a ledger with callers warns at each start, until the operator names the default application", async () => {
+test("a ledger with callers gets the name only when its owner makes it public", async () => {
   const dataDir = join((await dataOf("0.5.0")).dir, "embedded/ledger");
-  const warnings = async (app?: App): Promise<number> => {
-    const types: string[] = [];
-    const node = await startNode({
-      ...{ dataDir, service: { type: "resume" }, public: true, electionTimeoutMs: 100, heartbeatMs: 20 },
-      ...{ node: await freeAddress(), api: await freeAddress(), ...(app && { app }) },
-      observer: ({ type }) => types.push(type),
+  const start = async (options = {}) =>
+    startNode({
+      ...{ dataDir, service: { type: "resume" }, electionTimeoutMs: 100, heartbeatMs: 20 },
+      ...{ node: await freeAddress(), api: await freeAddress(), ...options },
     });
-    await untilActive(node);
-    if (app !== undefined) await expect.poll(() => hasName(dataDir)).toBe(true);
-    await node.stop();
-    return types.filter((type) => type === "no-application").length;
-  };
   await write(dataDir);
-  expect([await warnings(), await warnings(), await hasName(dataDir)]).toEqual([1, 1, false]);
-  expect([await warnings(recordsApp), await warnings()]).toEqual([0, 0]);
+  await expect(start()).rejects.toMatchObject({ code: "not-public" });
+  expect(await hasName(dataDir)).toBe(false);
+  const node = await start({ public: true });
+  await commit(node, "PUT", "/records/new", { value: 1 });
+  await node.stop();
+  expect(await hasName(dataDir)).toBe(true);
+  await (await start()).stop();
 });

@@ -39,7 +39,7 @@ describe.each(RELEASES.filter(hasProofs))("%s", (release) => {
 
     const service = serviceIn(at("."));
     const [node] = service.nodes;
-    await service.resume(TODAY, [node], ...LISTEN);
+    await service.resume(TODAY, [node], "--public", ...LISTEN);
     const txId = await commit(service.server(), "PUT", "/records/invoice", { value: "today" });
     const current = ["--service-cert", "node0/service.pem"];
     await writeFile(at("new.json"), await command.run("receipt", "get", node.apiUrl, txId, ...current));

@@ -47,7 +47,7 @@ describe.each(pages.filter((page) => page !== PARTIAL))("%s", (page) => {
   runReadme(url, folder);
   if (!tsBlocks(read(page)).some((block) => block.includes('"node0/service.pem"'))) return;
   runWithService(url, folder, async (load) => {
-    if (page !== "docs/applications.md") return startCluster({ nodes: 2, electionTimeoutMs: 60_000 });
+    if (page !== "docs/applications.md") return startCluster({ nodes: 2, public: true, electionTimeoutMs: 60_000 });
     process.env.BANK_API_KEY = BANK.ada.apiKey;
     return startCluster({ app: (await load("bank")).default, nodes: 1, users: BANK });
   });

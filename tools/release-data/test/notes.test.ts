@@ -39,6 +39,7 @@ test.each(RELEASES)("an application's data of %s opens whole", async (release) =
       dataDir: join(dir, "notes"),
       service: { type: "resume" },
       app: notesApp(release, { kv, node: library }),
+      public: true,
       node: await freeAddress(),
       api: await freeAddress(),
     });

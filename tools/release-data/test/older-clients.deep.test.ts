@@ -13,7 +13,7 @@ test("with oldClients, 0.1.0 reads the state, and sees the health of a node that
   const programs = await programsOf(FIRST_RELEASE);
   const dir = await temporaryDir();
   const [first] = serviceIn(dir).nodes;
-  await first.start(TODAY, "start", "--old-clients", "--election-timeout", `${PATIENCE_MS}`, ...LISTEN);
+  await first.start(TODAY, "start", "--public", "--old-clients", "--election-timeout", `${PATIENCE_MS}`, ...LISTEN);
   const certificateFile = join(first.dir, "service.pem");
   const server = { apiUrl: first.apiUrl, serviceCertificate: await readFile(certificateFile, "utf8") };
   const node = await start(join(dir, "second"), { ...joining(server), oldClients: true });

@@ -14,7 +14,7 @@ const BEFORE_PROOFS = RELEASES.filter((each) => !hasProofs(each));
 test.each(BEFORE_PROOFS)("a service of %s gets stamps, and its receipts and histories stay", async (release) => {
   const { dir, report } = await dataOf(release);
   const service = serviceIn(join(dir, "records"));
-  await service.resume(TODAY, service.nodes, "--upgrade-after", "1");
+  await service.resume(TODAY, service.nodes, "--public", "--upgrade-after", "1");
   await until(async () => Number(fieldsOf(await contentAt(service.server(), "/node/upgrade")).formats) >= 3);
   const server = service.server();
   const [[key, oldTxId] = ["", ""]] = Object.entries(report.records.confirmed);

@@ -31,20 +31,20 @@ test("nodes that meet 0.1.0 say that all nodes must stop, and that upgrades the 
   expect(await refusalOf(newJoiner, TODAY)).toMatch(message);
   const isNamed = (old: NodeProcess, by: NodeProcess) => by.log.includes(`Node ${old.nodeId} runs Sealane 0.1.0`);
   await third.stop();
-  await third.start(TODAY, "start");
+  await third.start(TODAY, "start", "--public");
   await until(() => isNamed(first, third) && isNamed(second, third));
   expect(third.log).toMatch(message);
   // The last node of 0.1.0 cannot read its new primary, and never answers.
   await second.stop();
-  await second.start(TODAY, "start");
+  await second.start(TODAY, "start", "--public");
   await until(() => isNamed(first, second));
 
   for (const node of service.nodes) expect(await node.stop()).toBe(0);
-  await service.resume(TODAY, service.nodes);
+  await service.resume(TODAY, service.nodes, "--public");
   expect(await contentAt(service.server(), "/records/ship")).toEqual({ key: "ship", value: "Vega", txId });
   expect(await contentAt(service.server(), "/node/upgrade")).toMatchObject({ formats: 1 });
   expect(await refusalOf(oldJoiner, earlier)).toMatch(message);
-  await newJoiner.start(TODAY, "start");
+  await newJoiner.start(TODAY, "start", "--public");
   await until(() => TODAY.run("trust", newJoiner.nodeId, ...voting(first.dir, first)));
   await untilActive(service.server(newJoiner));
   for (const { log } of [...service.nodes, newJoiner]) expect(log).not.toMatch(message);

@@ -32,7 +32,7 @@ test.each(RELEASES)("three nodes of %s that were killed under load open whole", 
   const { dir, report } = await dataOf(release);
   const { contents, confirmed } = report.records;
   const service = serviceIn(join(dir, "records"));
-  await service.resume(TODAY, service.nodes);
+  await service.resume(TODAY, service.nodes, "--public");
   await expectWhole(service.server(), report.records);
 
   const txId = await commit(service.server(), "PUT", "/records/new", { value: "today" });
@@ -68,7 +68,9 @@ test.each(RELEASES)("the backup of %s restores whole, with the key of its member
   const place = at(release === FIRST_RELEASE ? "node1" : "backup");
   const service = serviceIn(join(dir, "restored"));
   const keys = ["--key", at("node0/member0.encryption.private.pem"), "--service-cert", at("node0/service.pem")];
-  await service.nodes[0].start(TODAY, "restore", place, ...keys, ...LISTEN);
+  const dryRun = HERE.run("restore", place, ...keys, "--dry-run", "--api", "127.0.0.1:0");
+  await expect(dryRun).rejects.toThrow("give --public once");
+  await service.nodes[0].start(TODAY, "restore", place, ...keys, ...LISTEN, "--public");
   await untilActive(service.server());
   await expectWhole(service.server(), report.records);
   await commit(service.server(), "PUT", "/records/new", { value: "today" });

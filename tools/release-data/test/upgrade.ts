@@ -19,15 +19,20 @@ export async function expectRollingUpgrade(release: string): Promise<void> {
 
   const { clients, expectProgress, finish } = startLoad(service, library);
   const todays = clients.slice(service.nodes.length);
-  const replace = async (node: NodeProcess, command: Command): Promise<void> => {
+  const replace = async (node: NodeProcess, command: Command, ...flags: readonly string[]): Promise<void> => {
     expect(await node.stop()).toBe(0);
-    await service.resume(command, [node]);
+    await service.resume(command, [node], ...flags);
     await expectProgress();
     for (const { log } of service.nodes) expect(log).not.toContain("Stop all nodes");
   };
 
-  await replace(second, TODAY); // a backup of an earlier primary
-  await replace(first, TODAY); // the primary
+  // The users of this service have no keys, so its owner must choose.
+  expect(await second.stop()).toBe(0);
+  await expect(second.start(TODAY, "start")).rejects.toThrow("give --public once");
+  await service.resume(earlier, [second]);
+
+  await replace(second, TODAY, "--public"); // a backup of an earlier primary
+  await replace(first, TODAY, "--public"); // the primary
   // No node takes what 0.2.0 could not read.
   for (const client of release === "0.2.0" ? todays : []) {
     await expect(client.put("Zoë", 1)).rejects.toMatchObject({ code: "malformed" });
@@ -37,8 +42,10 @@ export async function expectRollingUpgrade(release: string): Promise<void> {
   for (const client of hasEvents(release) ? [] : todays)
     await expect(client.append(1)).rejects.toThrow(/formats 4|0\.5\.0/);
   await replace(second, earlier); // a node can go back
-  await replace(third, TODAY);
-  await replace(second, TODAY);
+  await replace(third, TODAY, "--public");
+  await replace(second, TODAY, "--public");
+  // Every primary of today has recorded the choice.
+  await replace(first, TODAY);
 
   await finish();
 }

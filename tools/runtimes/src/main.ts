@@ -10,7 +10,7 @@ import { startCluster } from "@sealane/node/testing";
 import { findRuntimes, TASKS, tryTasks } from "./runtimes.js";
 
 const dir = await mkdtemp(join(tmpdir(), "sealane-runtimes-"));
-const cluster = await startCluster({ dir, nodes: 1 });
+const cluster = await startCluster({ public: true, dir, nodes: 1 });
 const service = { url: cluster.urls[0] ?? "", certificate: join(dir, "node0", "service.pem") };
 const names = Object.keys(TASKS);
 const print = (cells: readonly string[]) => process.stdout.write(`| ${cells.join(" | ")} |\n`);

@@ -24,7 +24,7 @@ test("the docs say what works on each runtime", { timeout: TIMEOUT_MS }, async (
   expect(table.get("runtime")).toEqual(names);
 
   const dir = await mkdtemp(join(tmpdir(), "sealane-runtimes-"));
-  const cluster = await startCluster({ dir, nodes: 1 });
+  const cluster = await startCluster({ public: true, dir, nodes: 1 });
   onTestFinished(async () => {
     await cluster.stop();
     await rm(dir, { recursive: true });

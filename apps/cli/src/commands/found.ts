@@ -30,8 +30,9 @@ export function addFound(program: Command, io: Io): void {
     .addOption(curveOption())
     .option("--node-port <port>", "the port for other nodes; nodes on one host count up from it", port, 7001)
     .option("--api-port <port>", "the port for clients; nodes on one host count up from it", port, 8001)
-    .option("--app <file>", "your application, for the settings of the nodes (default: records)")
-    .option("--user <id>", "a first user of the application, who gets an API key", userId)
+    .option("--app <file>", "your application, for the settings of the nodes (default: records and events)")
+    .option("--public", "let everybody in without a key (default: closed)")
+    .option("--user <id>", "a first user, who gets an API key (default without --app and --public: app)", userId)
     .option("--role <name>", "a role of that user; repeat it for several", paths)
     .action(onDemand(io, async () => (await import("../found/found.js")).found));
 }

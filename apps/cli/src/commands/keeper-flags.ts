@@ -4,13 +4,13 @@ import { join, resolve } from "node:path";
 import type { Plan, Wishes } from "@sealane/embedded/internal";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { Command } from "commander";
-import { LOG_APP, moduleOf } from "../app.js";
+import { moduleOf } from "../app.js";
 import { usageError } from "../cli-error.js";
 import { collect } from "../values.js";
 
 const NONE = "none";
 const NO_LOG =
-  `--timestamp-url, --witnesses, --log-origin and --backup-to need --app ${LOG_APP}, without attestation. ` +
+  "--timestamp-url, --witnesses, --log-origin and --backup-to work only without --public, --app and --attestation. " +
   "Beside another node, run `sealane checkpoint publish` and `sealane backup`";
 
 /**
@@ -82,11 +82,11 @@ export async function keeperPlan(
 ): Promise<Plan | undefined> {
   const { dataDir } = flags;
   const isFolder = existsSync(join(dataDir, NODE_FILES.embedded));
-  if (!mayBeLog(flags) || (isNew && flags.app !== LOG_APP)) {
+  if (!mayBeLog(flags)) {
     if (hasKeeperFlags(flags)) throw usageError(NO_LOG);
     if (isFolder && [join("log", "checkpoint"), NODE_FILES.backedUp].some((name) => existsSync(join(dataDir, name))))
       warn(
-        `with this application, the node does not continue the time stamps, witnesses and backups of ${dataDir}. Run \`sealane checkpoint publish\` and \`sealane backup\` beside it`,
+        `with ${flags.public === true ? "--public" : "this application"}, the node does not continue the time stamps, witnesses and backups of ${dataDir}. Run \`sealane checkpoint publish\` and \`sealane backup\` beside it`,
       );
     return undefined;
   }
@@ -108,5 +108,5 @@ export async function keeperPlan(
  * file, so it has no keeper.
  */
 function mayBeLog({ app, attestation, public: isPublic }: Flags): boolean {
-  return attestation === undefined && (app === LOG_APP || (moduleOf(app) === undefined && isPublic !== true));
+  return attestation === undefined && moduleOf(app) === undefined && isPublic !== true;
 }

@@ -144,8 +144,8 @@ export async function newServiceOf(flags: Partial<NodeFlags> & FoundingFlags): P
 
 function checkAddresses(flags: Partial<NodeFlags>): void {
   for (const [name, published] of [
-    ["node", flags.publishedNode],
     ["api", flags.publishedApi],
+    ["node", flags.publishedNode],
   ] as const) {
     const host = flags[name]?.host ?? "";
     if (!WILDCARDS.has(host) || published !== undefined) continue;

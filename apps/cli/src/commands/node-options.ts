@@ -2,7 +2,7 @@
 import type { NodeOptions } from "@sealane/node";
 import { NODE_DEFAULTS } from "@sealane/node/defaults";
 import { type Command, Option } from "commander";
-import { AUDIT_APP, appFileOf, LOG_APP, RECORDS_APP } from "../app.js";
+import { AUDIT_APP, appFileOf, LOG_APP } from "../app.js";
 import { duration, durationText } from "../durations.js";
 import { LOG_LEVELS } from "../log.js";
 import {
@@ -35,7 +35,7 @@ export function addNodeOptions(command: Command): Command {
     )
     .option(
       "--node <host:port>",
-      `where to listen for other nodes (default: 127.0.0.1:7001; with ${LOG_APP} or a setting: as --api, 1,000 ports lower)`,
+      `where to listen for other nodes (default: 127.0.0.1:7001; for a service with a setting: as --api, 1,000 ports lower)`,
       listenAddress,
     )
     .option("--api <host:port>", "where to listen for clients, over HTTPS (default: 127.0.0.1:8001)", listenAddress)
@@ -89,11 +89,11 @@ export function addNodeOptions(command: Command): Command {
       paths,
     );
   return addKeeperOptions(command)
-    .option("--public", "confirm that an embedded ledger gets ports, although its application lets everyone in")
+    .option("--public", "let everybody in without a key; the ledger records this, so give it once (default: closed)")
     .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
       "--app <file>",
-      `a module that exports your application as its default, ${LOG_APP} for a log with API keys, or ${AUDIT_APP}; use the same one on all nodes (default: ${RECORDS_APP}, which the ledger of another application takes only if you name it)`,
+      `a module that exports your application as its default, or ${AUDIT_APP}; use the same one on all nodes; ${LOG_APP} closes a public service (default: records and events, for users with an API key)`,
       appFileOf,
     )
     .addOption(

@@ -43,7 +43,7 @@ async function recoverNode(io: Io, flags: RecoverFlags): Promise<void> {
     });
   }
   const { kept, missing, dropped } = await plan();
-  await (await import("../ledger/recovery-plan.js")).checkRecoverable(dataDir, attestation !== undefined, flags.app);
+  await (await import("../ledger/recovery-plan.js")).checkRecoverable(dataDir, attestation !== undefined, flags);
   const lines = [
     kept,
     ...(missing === undefined ? [] : [missing]),

@@ -8,7 +8,7 @@ import type { RestoreService } from "@sealane/node";
 import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
 import { type Command, Option } from "commander";
-import { checkApp, guardedApp, LOG_APP, RECORDS_APP } from "../app.js";
+import { checkApp, LOG_APP } from "../app.js";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { CliError, usageError } from "../cli-error.js";
 import type { Input } from "../inputs.js";
@@ -106,6 +106,8 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const { ledgerSecrets, serviceCertificate, earlierCertificate } = opening;
   // A folder may have grown into a service since it made its recovery file.
   const isFolder = flags.embedded === true || (parts !== undefined && !hasPorts);
+  if (isFolder && flags.public === true)
+    throw usageError("this restore makes a folder, which has no ports. Give --public to `sealane start`, or add --api");
   if (isFolder && hasKeeperFlags(flags))
     throw usageError(
       "this restore makes a folder. Give --timestamp-url, --witnesses, --log-origin and --backup-to to `sealane start`",
@@ -116,10 +118,8 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   if (dryRun === true || preview === true) {
     await verifyBackup(service);
     // A folder keeps the application of its backup.
-    if (!isFolder)
-      await checkApp(flags.app, { files: service.backup, last: service.plan.last.seqno, keys: ledgerSecrets });
+    if (!isFolder) await checkRestoredApp(flags, service);
   }
-  const nodeFlags = isFolder ? flags : await keepingGate(io, flags, service, parts !== undefined);
   // The place may be the directory of a node.
   const { knownLoss, unknownLoss } = await import("../ledger/recovery-plan.js");
   const later = flags.attestation === undefined ? await knownLoss(place, service.plan.backedUp) : [];
@@ -131,7 +131,7 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   }
   if (dryRun === true && hasTarget) await requireUnused(flags.dataDir, isFolder);
   if (dryRun === true || preview === true) return requireWhole(service.plan, later.length > 0, flags);
-  if (!isFolder) return runNode(io, nodeFlags, async () => service);
+  if (!isFolder) return runNode(io, flags, async () => service);
   const { CERTIFICATES_FILE, restoreFolder } = await import("../ledger/restore-folder.js");
   const wasServed = await restoreFolder(flags.dataDir, service, parts, services);
   const hasLater = service.plan.last.seqno < service.plan.backedUp.seqno || (to !== undefined && service.plan.damage);
@@ -145,33 +145,15 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   for (const line of json === true ? [JSON.stringify({ dataDir: flags.dataDir })] : done) await io.printLine(line);
 }
 
-/**
- * Keeps a restore from opening a ledger to everybody by accident. A log that goes back to its time
- * as a folder loses the entry that has switched its gate on, and a folder has never had one.
- * @param wasFolder - Whether a recovery file opens the backup. Release 0.5.0 took none, so only
- * such a restore may be refused.
- */
-async function keepingGate(
-  io: Io,
-  flags: RestoreFlags,
-  { backup, plan }: RestoreService,
-  wasFolder: boolean,
-): Promise<RestoreFlags> {
-  if (guardedApp(flags.app) !== undefined) return flags;
-  const { recordedAppAt } = await import("@sealane/node/embedded/internal");
-  const appAt = ({ seqno }: TxId): Promise<string | undefined> => recordedAppAt({ files: backup, last: seqno });
-  // The entries after `--to` may be the damaged ones. The restore itself reports any other damage.
-  const app = await appAt(plan.backedUp).catch(() => appAt(plan.last).catch(() => undefined));
-  if (app === LOG_APP) return flags.to === undefined ? flags : { ...flags, app: LOG_APP };
-  if (flags.public === true || flags.attestation !== undefined) return flags;
-  // The node refuses a ledger of another application, unless `--app records` asks for the default.
-  if (flags.app === undefined && (app ?? RECORDS_APP) !== RECORDS_APP) return flags;
-  const what = "everybody who reaches its ports can read and write its records";
-  const how = `Demand API keys with --app ${LOG_APP}, or confirm this with --public`;
-  if (wasFolder) throw new CliError(`this backup ends while its ledger was a folder. As a service, ${what}. ${how}`);
-  if (flags.dryRun !== true && flags.preview !== true)
-    io.warnLine(`sealane: the restored service has the default application, so ${what}. ${how}.`);
-  return flags;
+/** A dry run refuses what the node would refuse. */
+async function checkRestoredApp(
+  { app, public: isPublic = false }: RestoreFlags,
+  service: RestoreService,
+): Promise<void> {
+  const { wasClosedLater } = await import("@sealane/node/embedded/internal");
+  const isLog = app === undefined && !isPublic && (await wasClosedLater(service));
+  const { backup: files, plan, ledgerSecrets: keys } = service;
+  await checkApp(isLog ? LOG_APP : app, { files, last: plan.last.seqno, keys, isPublic });
 }
 
 /** Finds the secrets that open the backup, and the certificate that says whose it must be. */

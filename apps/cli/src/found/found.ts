@@ -9,9 +9,10 @@ import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files"
 import { syncNewName } from "@sealane/ledger/files/internal";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
+import { FIRST_USER, mayBePublic, unknownRoleText } from "@sealane/node/internal";
 import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
-import { AUDIT_APP, guardedApp, LOG_APP, readApp } from "../app.js";
+import { AUDIT_APP, LOG_APP, moduleOf, readApp } from "../app.js";
 import { CliError, usageError } from "../cli-error.js";
 import { newServiceOf } from "../commands/node-checks.js";
 import { apiKeyIn } from "../governance/users.js";
@@ -40,20 +41,30 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
   if (!(await lstat(dirname(target)).catch(unlessMissing)))
     throw new CliError(`the directory "${dirname(folder)}" does not exist. Make it first`);
   if (typed.role !== undefined && typed.user === undefined) throw usageError("--role needs --user");
-  const file = guardedApp(typed.app);
-  const appName = file && (await readApp(file)).name;
+  const app = typed.app === undefined ? undefined : await readApp(typed.app);
+  const appName = app?.name;
+  const isLog = moduleOf(typed.app) === undefined && typed.public !== true;
+  if (typed.public === true && app !== undefined && !mayBePublic(app))
+    throw usageError("this application decides by itself who may call it. Leave out --public");
+  if (typed.user !== undefined && !isLog && (app?.authenticate.length ?? 0) === 0)
+    throw usageError(
+      `--user would protect nothing, because ${app ? "this application" : "a public service"} asks for no key`,
+    );
+  const unknownRole = isLog ? unknownRoleText(typed.role ?? []) : undefined;
+  if (unknownRole !== undefined) throw usageError(`${unknownRole} Other roles need --app`);
 
-  const flags = await completed(io, typed);
-  const places = placesOf(flags);
-  const service = await newServiceOf(flags);
+  const answered = await completed(io, typed);
+  const places = placesOf(answered);
+  const service = await newServiceOf(answered);
   const others = service.members?.length ?? 0;
-  const names = flags.members ?? (others > 0 ? [] : MEMBERS_DEFAULT);
+  const names = answered.members ?? (others > 0 ? [] : MEMBERS_DEFAULT);
   const majority = Math.floor((names.length + others) / 2) + 1;
   const isTrusted = names.length >= majority;
-  if (!isTrusted && flags.user !== undefined)
+  if (!isTrusted && answered.user !== undefined)
     throw usageError(
       "--user needs the keys of more than half of the members. Leave it out, and vote with `sealane user add`",
     );
+  const flags = isLog && isTrusted ? { user: FIRST_USER, ...answered } : answered;
 
   const stopping = new AbortController();
   const ignoreSignals = io.onStopSignal((signal) =>
@@ -117,10 +128,10 @@ async function fill(dir: string, { flags, places, service, appName, names, votes
     voters: made.slice(0, votes).map(({ privateKey }) => privateKey),
     actions,
     appName,
+    public: flags.public === true,
     signal,
   });
-  for (const place of places)
-    await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, guardedApp(flags.app)));
+  for (const place of places) await writeAtomically(join(dir, place.name, SETTINGS_FILE), settingsOf(place, flags.app));
   await writeAtomically(join(dir, NODE_FILES.service), serviceCertificate);
   return { nodeIds, fingerprint: serviceIdOf(serviceCertificate) };
 }

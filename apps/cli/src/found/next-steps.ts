@@ -3,9 +3,11 @@
 import { join } from "node:path";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { formatAddress } from "@sealane/wire";
-import { guardedApp, moduleOf } from "../app.js";
+import { moduleOf } from "../app.js";
 import { shell } from "../shell.js";
 import { type FoundFlags, isThisMachine, type PlannedNode, SETTINGS_FILE, USER_KEY_FILE } from "./plan.js";
+
+const NO_USER = "Only users with an API key can read and write. The members add one with `sealane user add`.";
 
 interface Founded {
   readonly folder: string;
@@ -53,10 +55,17 @@ function portsOf(places: readonly PlannedNode[], kind: "node" | "api"): string {
   return [...new Set(places.map((place) => place[kind].port))].join(", ");
 }
 
-function using({ folder, flags: { app }, places, names: [name], fingerprint }: Founded): string[] {
+function using({
+  folder,
+  flags: { app, user, public: isPublic },
+  places,
+  names: [name],
+  fingerprint,
+}: Founded): string[] {
   const variables = {
     SEALANE_URL: `https://${formatAddress(places[0].api)}`,
     SEALANE_SERVICE_CERT: join(folder, NODE_FILES.service),
+    ...(user !== undefined && { SEALANE_USER_API_KEY: join(folder, USER_KEY_FILE) }),
   };
   const key = name === undefined ? "MEMBER_KEY.pem" : shell.word(join(folder, "members", name, "signing.pem"));
   return [
@@ -65,8 +74,8 @@ function using({ folder, flags: { app }, places, names: [name], fingerprint }: F
     `  sealane status --member-key ${key}`,
     "Tell auditors the fingerprint of the service's key. They compare it with that of their files.",
     `fingerprint: ${fingerprint}`,
-    ...(guardedApp(app) === undefined
-      ? ["Without an application, anybody who reaches a node may read and write its records."]
+    ...(moduleOf(app) === undefined && user === undefined
+      ? [isPublic === true ? "The service is public: anybody who reaches a node may read and write." : NO_USER]
       : []),
   ];
 }

@@ -19,6 +19,7 @@ export interface FoundFlags extends FoundingFlags {
   readonly nodePort: number;
   readonly apiPort: number;
   readonly app?: string;
+  readonly public?: boolean;
   readonly user?: string;
   readonly role?: readonly string[];
 }

@@ -77,9 +77,13 @@ async function reasonOf({ code, message }: LedgerError, files: LedgerSource): Pr
 /**
  * Checks what the node would check before it recovers. It verifies the ledger without secrets.
  * @throws {CliError} if the ledger is damaged, or has lost entries (docs/spec/ledger.md §1.8).
- * @throws NodeError `other-app`.
+ * @throws NodeError `other-app`, `not-public`.
  */
-export async function checkRecoverable(dataDir: string, isAttested: boolean, app: string | undefined): Promise<void> {
+export async function checkRecoverable(
+  dataDir: string,
+  isAttested: boolean,
+  { app, public: isPublic = false }: { readonly app?: string; readonly public?: boolean },
+): Promise<void> {
   // The host of an attested node could put anything in the place of `state.json`.
   const state = isAttested ? undefined : await storedState(dataDir);
   const noted = Math.max(state?.commitSeqno ?? 0, state?.durable?.seqno ?? 0, state?.gap?.had.seqno ?? 0);
@@ -109,7 +113,7 @@ export async function checkRecoverable(dataDir: string, isAttested: boolean, app
   if (noted > last) throw refusal(`the ledger has lost the entries ${last + 1} to ${noted}, which its node had`, to);
   if (mayLackEntries(end) || state?.gap !== undefined)
     throw refusal(`the ledger may have lost confirmed writes after entry ${last}: its end was torn or damaged`, to);
-  await checkApp(app, { files: filesOf(dataDir, isAttested), last, keys: isAttested ? undefined : dataDir });
+  await checkApp(app, { files: filesOf(dataDir, isAttested), last, keys: isAttested ? undefined : dataDir, isPublic });
 }
 
 /** A recovery reads no archive. */

@@ -17,9 +17,11 @@ const PORT_MIN = 1_024;
 export async function withNodeAddress<Flags extends NodeFlags>(flags: Flags): Promise<Flags> {
   const { app, url, api, publishedApi, node, publishedNode, attestation, dataDir } = flags;
   const isLog = app === LOG_APP || isSetting(url);
-  if (!isLog || api === undefined || node !== undefined || attestation !== undefined) return flags;
+  const closesIfNew = app === undefined && url === undefined && flags.public !== true;
+  if (!(isLog || closesIfNew) || api === undefined || node !== undefined || attestation !== undefined) return flags;
   const { readFolder } = await import("@sealane/node/embedded");
   const held = await readFolder(dataDir).catch(() => undefined); // The node says what is wrong.
+  if (!isLog && held !== undefined) return flags;
   const isServed = held !== undefined && held.embeddedApp === undefined;
   if (isServed && (api.port === 0 || held.apiAddress === (publishedApi ?? formatAddress(api)))) return flags;
   const published = publishedNode ?? (publishedApi && formatAddress(forNodes(parseAddress(publishedApi))));

@@ -116,7 +116,13 @@ async function withClient<T>(
   options: Partial<NodeOptions>,
   use: (client: Client, node: RunningNode) => Promise<T>,
 ): Promise<T> {
-  const node = await startNode({ ...QUICK, dataDir, service: { type: "new", curve: "P-256" }, ...options });
+  const node = await startNode({
+    ...QUICK,
+    dataDir,
+    service: { type: "new", curve: "P-256" },
+    public: true,
+    ...options,
+  });
   try {
     await node.ready;
     const serviceCertificate = await readFile(join(dataDir, "service.pem"), "utf8");

@@ -21,7 +21,7 @@ test("a plain node works behind links, and sends only real snapshots", async () 
   const [linked, planted] = [PLANTED_SNAPSHOT, "snapshots/snapshot_800_801.committed"];
 
   for (const turn of ["first start", "restart"]) {
-    const node = await startNode({ dataDir, service: { type: "new" }, snapshotEvery: SNAPSHOT_EVERY });
+    const node = await startNode({ dataDir, service: { type: "new" }, public: true, snapshotEvery: SNAPSHOT_EVERY });
     try {
       const flags = ["--url", node.apiUrl, "--service-cert", join(dataDir, "service.pem")];
       if (turn === "restart") expect(await succeeds("get", "secret", ...flags)).toContain("first start");

@@ -197,7 +197,7 @@ export async function runTrial({ way, moves, atCall }: Trial, world: World): Pro
     const addresses = way === "join" || way === "return" ? world.addresses : await freeAddresses();
     const timing = { electionTimeoutMs: 60_000, heartbeatMs: 50, snapshotEvery: SNAPSHOT_EVERY };
     const service = await serviceOf(way, dataDir, world);
-    node = await startNode({ dataDir, service, attestation: processor(quoted), ...addresses, ...timing });
+    node = await startNode({ dataDir, service, public: true, attestation: processor(quoted), ...addresses, ...timing });
     for (const promise of [node.closed, node.ready]) promise.catch(() => {});
     const refusal = await letIn(way, node, world);
     if (refusal !== undefined) return refusal;

@@ -75,7 +75,7 @@ async function add(founder: AttestedNode, alice: Member, options: Partial<NodeOp
 /** A node without attestation leaves its keys. Its other file then claims to be attested. */
 async function nodeOfTheHost(): Promise<{ dataDir: string; id: string }> {
   const dataDir = newDirectory();
-  const node = await startNode({ dataDir, service: { type: "new" }, snapshotEvery: SNAPSHOT_EVERY });
+  const node = await startNode({ dataDir, service: { type: "new" }, public: true, snapshotEvery: SNAPSHOT_EVERY });
   await writeUntilSnapshot(["--url", node.apiUrl, "--service-cert", join(dataDir, "service.pem")], dataDir, "planted");
   await node.stop();
   const file = JSON.parse(readFileSync(join(dataDir, "node.json"), "utf8"));

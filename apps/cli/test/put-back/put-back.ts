@@ -121,7 +121,16 @@ export class Service extends Subject {
 
   async write(end, bytes, meanwhile) {
     if (!this.#isFounded)
-      await this.run("found", this.live, "--hosts", [HOST, HOST, HOST].join(), "--members", "ada", ...PORTS);
+      await this.run(
+        "found",
+        this.live,
+        "--public",
+        "--hosts",
+        [HOST, HOST, HOST].join(),
+        "--members",
+        "ada",
+        ...PORTS,
+      );
     this.#isFounded = true;
     // A restored service has one node.
     const count = await readFile(join(this.live, "node1", "node.json")).then(

@@ -94,7 +94,6 @@ export class Observation {
       case "commit":
       case "migration":
       case "application-failed":
-      case "no-application":
       case "formats":
       case "removal-unconfirmed":
       case "web-certificate":

@@ -8,7 +8,7 @@ import { CALL_ID, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/sessi
 import { CONDITIONS } from "../base/http.js";
 import { ENDPOINTS, HOST_ROUTES, type Right, SERVICE_ROUTES } from "../base/rights.js";
 import { patternOf, type RoutePattern, Router } from "../base/routing.js";
-import { type Authenticator, type Everyone, everyone, MEMBER_PASS, type Rule, rolesIn } from "./callers.js";
+import { type Authenticator, type Everyone, ifPublic, MEMBER_PASS, type Rule, rolesIn } from "./callers.js";
 import { endpointsOf, type HandlersByKind } from "./deprecated.js";
 import type { Description, Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
 import { IDEMPOTENCY_KEY } from "./first-answers.js";
@@ -74,10 +74,10 @@ interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
   readonly authenticate?: readonly Authenticator[];
   /**
    * Who may see what nodes say about the service and its history: their state, `GET /tx`, the
-   * entries, the members, the users, and snapshots. Default: everyone if the application has no
-   * callers, and otherwise nobody but members and nodes. A client can always ask for the status and
-   * the receipt of a transaction that it knows. Only nodes can get snapshots that are not for
-   * everyone.
+   * entries, the members, the users, and snapshots. Default: only members and nodes, or everyone if
+   * the service is `public` and the application has no callers. A client can always ask for the
+   * status and the receipt of a transaction that it knows. Only nodes can get snapshots that are
+   * not for everyone.
    */
   readonly inspect?: Rule | Everyone;
   /**
@@ -176,7 +176,7 @@ export function defineApp<
   const wrong = headers.find((header) => !HeaderName.test(header));
   if (wrong !== undefined) throw new TypeError(`header "${wrong}": write its name in lower case`);
   const issuers = [...new Set(authenticate.flatMap(({ issuer }) => issuer ?? []))];
-  const { inspect = authenticate.length === 0 ? everyone : () => false } = definition;
+  const { inspect = authenticate.length === 0 ? ifPublic : () => false } = definition;
   return {
     name,
     formerNames: definition.formerNames,

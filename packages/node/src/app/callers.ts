@@ -98,6 +98,9 @@ export const everyone: Everyone = { nobody: undefined };
 /** Allows every caller who has proven who they are. */
 export const authenticated: Rule = () => true;
 
+/** Who may inspect an application without callers: nobody, or everyone in a public service. */
+export const ifPublic: Rule = () => false;
+
 const namedRoles = new WeakMap<object, readonly string[]>();
 
 /** Allows callers who have at least one of these roles. */

@@ -1,7 +1,6 @@
 /**
  * A ledger remembers its application by name, and a node with another one does not run it
- * (docs/spec/node.md §7). Otherwise one forgotten option would put the default application,
- * which lets everybody in, in front of the data.
+ * (docs/spec/node.md §7). It also remembers whether its owner has made it public.
  */
 import { type Reader, type StateReader, type Transaction, u64, utf8Text } from "@sealane/kv";
 import { lastChangeOf } from "@sealane/ledger/append";
@@ -17,6 +16,7 @@ export const DEFAULT_APP = "records";
 export const LOG_APP = "sealane/log";
 
 const TABLE = "public:sealane.service.application";
+const PUBLIC_TABLE = "public:sealane.service.public";
 const KEY = u64.encode(SINGLE);
 
 /** The maps of Sealane itself. */
@@ -31,9 +31,11 @@ export interface AppClaim {
   readonly name: string;
   /**
    * The applications whose ledgers it runs: its own name, and then its former ones. Undefined if
-   * it runs any ledger, as the default one does when the operator has asked for it by name.
+   * it runs any ledger, as in development.
    */
   readonly names: readonly string[] | undefined;
+  /** The operator lets everybody in. The node records that, unless the service is closed. */
+  readonly isPublic?: boolean;
   /** The node only looks into a folder. It opens any ledger, and records nothing. */
   readonly isVisitor?: boolean;
 }
@@ -68,6 +70,14 @@ export function recordedApp(state: Reader): string | undefined {
   return bytes && fromUtf8(bytes);
 }
 
+export function isRecordedPublic(state: Reader): boolean {
+  return state.has(PUBLIC_TABLE, KEY);
+}
+
+export function recordPublic(tx: Transaction): void {
+  tx.put(PUBLIC_TABLE, KEY, utf8Text.encode("true"));
+}
+
 /** Any application may take over from the default one. That one also runs a log, with its gate. */
 export function mayRun(names: AppClaim["names"], owner: Owner): boolean {
   if (names === undefined || owner === DEFAULT_APP) return true;
@@ -79,6 +89,15 @@ export function mayRun(names: AppClaim["names"], owner: Owner): boolean {
 export function hasHadUsers(state: StateReader): boolean {
   return lastChangeOf(state, USERS) > 0;
 }
+
+export const NOT_DECIDED =
+  "The ledger does not say whether its service is public, because a release before 0.7.0 or `open` has written it. " +
+  "To let everybody read and write, give --public once (in a program: public: true). " +
+  `To demand API keys for good, give --app ${LOG_APP} once.`;
+
+export const CLOSED_FOR_GOOD =
+  "The service demands API keys, and nothing can make it public. Leave out --public (in a program: public). " +
+  "A public service needs a new data directory.";
 
 /** The default application never replaces the name of another one, so a ledger stays protected. */
 export function nameAfter({ name, isVisitor }: AppClaim, before: string | undefined): string {
@@ -98,8 +117,8 @@ export function otherAppText(subject: string, owner: Owner, name: string): strin
   const give = "Give that one with --app (in a program or a settings file: app).";
   if (name === LOG_APP) return `${subject} belongs to ${whose}, so ${LOG_APP} cannot serve it. ${give}`;
   if (name === DEFAULT_APP) {
-    const named = `To let everybody in, ask for the default one: --app ${DEFAULT_APP} (in a program: app: recordsApp).`;
-    return `${subject} belongs to ${whose}, and none was given. ${give} ${named}`;
+    const doubt = owner === null ? " If it has users but has never had an application, give --public once." : "";
+    return `${subject} belongs to ${whose}, and none was given. ${give}${doubt}`;
   }
   const renamed = `If you have renamed it, or that name was recorded by mistake, add formerNames: ["${safeText(owner ?? "")}"] to your application.`;
   return `${subject} belongs to ${whose}, and not to "${safeText(name)}". ${give} ${renamed}`;

@@ -140,7 +140,7 @@ const app = defineApp({
   },
 });
 
-/** Anyone may read and write all records. It is for trying Sealane, and for private networks. */
+/** A node puts the gate of a log before these endpoints, unless its service is public. */
 export const recordsApp: typeof app = {
   ...app,
   // The ledger may switch on the gate of a log at any time.

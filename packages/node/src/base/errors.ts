@@ -193,7 +193,8 @@ export type FaultCode =
   | "views-used-up"
   | "release-too-old"
   | "application-too-new"
-  | "other-app";
+  | "other-app"
+  | "not-public";
 
 /**
  * The node would risk its state if it continued. The host stops the node and prints the message.
@@ -205,6 +206,7 @@ export type FaultCode =
  * - `release-too-old`: the service uses formats that this release does not know.
  * - `application-too-new`: the application has migrations, and the service cannot record them yet.
  * - `other-app`: the ledger belongs to another application.
+ * - `not-public`: the start lacks `public`, or has it for a service that is closed.
  */
 export class FaultError extends Error {
   override readonly name = "FaultError";

@@ -124,11 +124,6 @@ export type Happening =
    * application data.
    */
   | { readonly type: "application-failed"; readonly what: string; readonly why: string }
-  /**
-   * This node lets everybody in, although nobody has asked for the default application. Its ledger
-   * is from a release before 0.6.0, and does not say whether it has had another one.
-   */
-  | { readonly type: "no-application" }
   /** The service uses new formats from now on. Earlier releases can no longer take part. */
   | { readonly type: "formats"; readonly formats: number }
   /**

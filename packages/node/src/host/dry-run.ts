@@ -6,8 +6,19 @@ import { type BackupPlace, restoreSource } from "@sealane/ledger/backup";
 import { holding } from "@sealane/ledger/internal";
 import { parseSnapshotName, readSnapshot } from "@sealane/ledger/snapshot";
 import type { App } from "../app/app.js";
-import { claimOf } from "../app/app-claim.js";
-import { mayRun, OF_SEALANE, otherAppText, ownerOf, recordedApp } from "../app/ownership.js";
+import { servingClaimOf } from "../app/app-claim.js";
+import {
+  CLOSED_FOR_GOOD,
+  DEFAULT_APP,
+  isRecordedPublic,
+  LOG_APP,
+  mayRun,
+  NOT_DECIDED,
+  OF_SEALANE,
+  otherAppText,
+  ownerOf,
+  recordedApp,
+} from "../app/ownership.js";
 import { DataDir } from "./directory/data-dir.js";
 import { requireSameApp } from "./directory/growing.js";
 import { survey } from "./directory/survey.js";
@@ -25,34 +36,46 @@ export interface DryRun {
   readonly last: number;
   /** The secrets of a restore, or the directory of a recovery. An attested node has neither. */
   readonly keys: RestoreService["ledgerSecrets"] | string | undefined;
+  /** Whether the real run gets `public`. */
+  readonly isPublic: boolean;
 }
 
 /**
  * @param app - Undefined if the operator has given none.
- * @throws NodeError `other-app`.
+ * @throws NodeError `other-app`, `not-public`.
  */
-export async function requireOwnLedger(app: App | undefined, { files, last, keys = [] }: DryRun): Promise<void> {
-  const claim = claimOf(app);
-  if (claim.names === undefined) return;
+export async function requireOwnLedger(
+  app: App | undefined,
+  { files, last, keys = [], isPublic }: DryRun,
+): Promise<void> {
+  const claim = servingClaimOf(app, isPublic);
   let list = typeof keys === "string" ? [] : keys;
+  let embedded: string | undefined;
   if (typeof keys === "string") {
     const dataDir = new DataDir(keys);
-    const before = await dataDir.readEmbedded();
-    if (before !== undefined) requireSameApp(dataDir, before, claim);
+    embedded = await dataDir.readEmbedded();
+    if (embedded !== undefined) requireSameApp(dataDir, embedded, claim);
     const held = await survey(dataDir);
     if (held.type === "node") list = held.keyring?.ledgerSecrets ?? [];
   }
   const secrets = list.length === 0 ? undefined : new LedgerSecrets(list);
   const state = await holding(files, (held) => outlineOf(held, last, secrets));
   // Most signs of an application are in private maps.
-  const owner = secrets === undefined ? recordedApp(state) : ownerOf(state, true);
-  if (owner === undefined || mayRun(claim.names, owner)) return;
-  throw new NodeError("other-app", otherAppText("The ledger", owner, claim.name));
+  const owner = secrets === undefined ? recordedApp(state) : ownerOf(state, !isPublic);
+  if (owner !== undefined && !mayRun(claim.names, owner))
+    throw new NodeError("other-app", otherAppText("The ledger", owner, claim.name));
+  if (claim.name !== DEFAULT_APP) return;
+  if (isPublic && owner === LOG_APP) throw new NodeError("not-public", CLOSED_FOR_GOOD);
+  if (!isPublic && owner !== LOG_APP && embedded !== LOG_APP && !isRecordedPublic(state))
+    throw new NodeError("not-public", NOT_DECIDED);
 }
 
-/** The application that the ledger names at its entry `last`. Before 0.6.0, none was recorded. */
-export async function recordedAppAt({ files, last }: Omit<DryRun, "keys">): Promise<string | undefined> {
-  return recordedApp(await holding(files, (held) => outlineOf(held, last, undefined)));
+/** A restore to an earlier transaction may lose the entry that has closed the service. */
+export async function wasClosedLater({ backup, plan: { last, backedUp } }: RestoreService): Promise<boolean> {
+  if (last.seqno >= backedUp.seqno) return false;
+  // The later entries may be the damaged ones. The restore itself reports any other damage.
+  const state = await holding(backup, (held) => outlineOf(held, backedUp.seqno, undefined)).catch(() => undefined);
+  return state !== undefined && recordedApp(state) === LOG_APP;
 }
 
 /** The state at `last`, with only the first keys of each map, and only the values of Sealane. */

@@ -28,6 +28,8 @@ export interface Founding {
   readonly service: NewService;
   /** The application that the nodes will run later. The ledger records this name. */
   readonly appName?: string | undefined;
+  /** As for `startNode`. */
+  readonly public?: boolean;
   /**
    * The private keys (PKCS#8 in PEM) of more than half of the members, which trust the nodes.
    * Without any, each node but the first asks to join when it is started.
@@ -55,7 +57,7 @@ export async function foundNodes(
   const standIns = new StandIns();
   const nodes: RunningNode[] = [];
   const start = async (plan: PlannedNode, service: NodeOptions["service"]): Promise<RunningNode> => {
-    const node = await startNode({ ...plan, ...app, service, standIns, signal });
+    const node = await startNode({ ...plan, ...app, public: founding.public === true, service, standIns, signal });
     node.closed.catch((error: unknown) => failure.abort(error));
     nodes.push(node);
     return node;

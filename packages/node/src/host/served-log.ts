@@ -12,7 +12,7 @@ import type { RunningNode } from "./running-node.js";
 import { keepSettingCurrent, readSetting, settingOf, writeSetting } from "./setting-file.js";
 import type { Problems } from "./shared/problems.js";
 
-const FIRST_USER = "app";
+export const FIRST_USER = "app";
 const KEY_BYTES = 32;
 /** A lone node needs only its own disk for an entry. */
 const WAIT_MS_MAX = 30_000;
@@ -33,7 +33,7 @@ export async function serveLog(node: LocalNode, dataDir: DataDir, api: ApiHandle
 }
 
 /**
- * Until the ledger has switched the gate on, only `embedded.json` stops a start without `--app`.
+ * Until the ledger has switched the gate on, only `embedded.json` says that the service is closed.
  * So that file goes last.
  */
 async function closeForGood(node: LocalNode, dataDir: DataDir): Promise<void> {

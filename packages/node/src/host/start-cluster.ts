@@ -8,10 +8,12 @@ import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { parseAddress } from "@sealane/wire";
+import { DEFAULT_APP } from "../app/ownership.js";
 import { type TestUser, userWithKey } from "../core/index.js";
 import { DataDir } from "./directory/data-dir.js";
 import { keylessError, survey } from "./directory/survey.js";
 import type { RunningNode } from "./running-node.js";
+import { readSetting } from "./setting-file.js";
 import { NodeError } from "./shared/errors.js";
 import { freePorts } from "./shared/free-ports.js";
 import { FREE_PORT } from "./shared/stand-ins.js";
@@ -38,6 +40,8 @@ export interface Cluster extends AsyncDisposable {
   /** The addresses for clients, as `connect` takes them. */
   readonly urls: readonly string[];
   readonly serviceCertificate: string;
+  /** With the default application, this gives the first API key, so that `connect` sends it. */
+  readonly headers?: () => Readonly<Record<string, string>>;
   /** The private key (PEM) of the only member. It signs ballots, for example to add a user. */
   readonly memberKey: string;
   /**
@@ -102,7 +106,9 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
       await vote(first, memberKey, { type: "set-user", userId, user: userWithKey(suite, user) });
     }
     const urls = nodes.map(({ apiUrl }) => apiUrl);
-    return { nodes, urls, serviceCertificate, memberKey, stop, [Symbol.asyncDispose]: stop };
+    const key = (await readSetting(new DataDir(join(dir, "node0"))))?.key;
+    const headers = key === undefined ? {} : { headers: () => ({ "x-api-key": key }) };
+    return { nodes, urls, serviceCertificate, ...headers, memberKey, stop, [Symbol.asyncDispose]: stop };
   } catch (cause) {
     await stop();
     throw cause;
@@ -112,8 +118,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 /** While somebody writes an application, its ledger follows each new name. */
 function clusterSettings(options: NodeOptions): Settings {
   const settings = settingsOf(options);
-  if (options.development !== true || options.app === undefined) return settings;
-  return { ...settings, appClaim: { name: settings.appClaim.name, names: undefined } };
+  if (options.development !== true || settings.appClaim.name === DEFAULT_APP) return settings;
+  return { ...settings, appClaim: { ...settings.appClaim, names: undefined } };
 }
 
 /**

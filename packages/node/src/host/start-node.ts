@@ -5,7 +5,7 @@ import { type Address, formatAddress } from "@sealane/wire";
 import { LOG_APP } from "../app/ownership.js";
 import { ShareDesk } from "./api/share-desk.js";
 import { DataDir } from "./directory/data-dir.js";
-import { claimIn, requireMayGrow } from "./directory/growing.js";
+import { requireMayGrow } from "./directory/growing.js";
 import { type AttestedNode, type HeldNode, keylessError, survey } from "./directory/survey.js";
 import { LocalNode } from "./local-node.js";
 import { endorseOwnHost } from "./own-host.js";
@@ -19,6 +19,7 @@ import { Problems } from "./shared/problems.js";
 import { FREE_PORT } from "./shared/stand-ins.js";
 import { type AttestationOptions, attestedKeys, formatOf } from "./start/attest.js";
 import type { Site, Starter } from "./start/beginning.js";
+import { claimIn } from "./start/claim.js";
 import { comeBackAsNew } from "./start/come-back.js";
 import { found } from "./start/found.js";
 import { becomeTrusted, join } from "./start/join.js";
@@ -66,8 +67,9 @@ export async function startWith(
   try {
     // Another node may have used the directory in the meantime.
     const { way, held, curve = "P-256" } = await planFor(dataDir, options.service);
-    const settings = { ...checked, suite, appClaim: await claimIn(dataDir, checked.appClaim) };
-    const isGrowing = await requireMayGrow(dataDir, settings, options.public === true);
+    const appClaim = await claimIn(dataDir, checked.appClaim, options.service, held !== undefined);
+    const settings = { ...checked, suite, appClaim };
+    const isGrowing = await requireMayGrow(dataDir, settings);
     const file = held?.file;
     const own = held?.type === "node" ? held : undefined;
     const keys = attestation
@@ -90,7 +92,7 @@ export async function startWith(
     };
     const node = await LocalNode.start({ ...setup, peers: withPeers }, openPorts, async (site) => {
       const begun = await way(site);
-      if (settings.appClaim.name !== LOG_APP) await dataDir.noteEmbedded(undefined);
+      if (appClaim.name !== LOG_APP) await dataDir.noteEmbedded(undefined);
       return begun;
     });
     if (api !== undefined && servesLog(node)) await serveLog(node, dataDir, api, problems);

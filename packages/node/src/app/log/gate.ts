@@ -15,6 +15,10 @@ import { type KeyRights, rightsOf, unknownRoleText } from "./roles.js";
 
 const keys = apiKey();
 
+export const NEEDS_KEY =
+  'This service needs an API key in the header "x-api-key". The first one is in setting.txt, beside its first node. ' +
+  "Only a service that was founded with --public needs none.";
+
 /** The user of a key may name the caller. The rights are always those of the key. */
 export const keyHolders: Authenticator = {
   headers: [...(keys.headers ?? []), ...(naming.headers ?? [])],
@@ -68,8 +72,7 @@ const LIMITED: Readonly<Record<string, Check>> = {
  * @throws RequestError `unauthenticated`, `forbidden`.
  */
 export function passGate(route: RoutePattern, request: RoutedRequest, caller: Caller | undefined): void {
-  if (caller === undefined)
-    throw new RequestError("unauthenticated", 'This log needs an API key. Send it in the header "x-api-key".');
+  if (caller === undefined) throw new RequestError("unauthenticated", NEEDS_KEY);
   const rights = rightsOf(caller.roles);
   if (!rights.isUnlimited && LIMITED[nameOf(route)]?.(rights, request) !== true) throw refusal(caller);
 }

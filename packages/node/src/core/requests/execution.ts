@@ -14,7 +14,7 @@ import type { GuardedRoute, HistoryRoute } from "../../app/app.js";
 import { type Caller, identify, type Rule, requireAllowed } from "../../app/callers.js";
 import type { KeyHistory, MapHistory, ReadEndpoint } from "../../app/endpoint.js";
 import { unknownIssuer } from "../../app/jwt.js";
-import { keyHolders, passGate } from "../../app/log/gate.js";
+import { keyHolders, NEEDS_KEY, passGate } from "../../app/log/gate.js";
 import { AS_HEADER } from "../../app/naming.js";
 import { Random } from "../../app/random.js";
 import { withDetails } from "../../app/reply.js";
@@ -119,9 +119,11 @@ export class Execution {
   /** @throws RequestError `unauthenticated`, `forbidden`. */
   requireCaller(rule: Rule, request: RoutedRequest, nowMs: number): void {
     const state = this.#parts.log.store.read("latest");
-    this.orExplain("the check of who may inspect", () =>
-      requireAllowed(rule, state, this.identify(state, request, false, nowMs), request.params),
-    );
+    this.orExplain("the check of who may inspect", () => {
+      const caller = this.identify(state, request, false, nowMs);
+      if (caller === undefined && this.isLog) throw new RequestError("unauthenticated", NEEDS_KEY);
+      requireAllowed(rule, state, caller, request.params);
+    });
   }
 
   /**

@@ -2,9 +2,19 @@
 import type { Reader } from "@sealane/kv";
 import type { App } from "../../app/app.js";
 import { claimOf } from "../../app/app-claim.js";
+import { everyone, ifPublic } from "../../app/callers.js";
 import { readsEverything } from "../../app/log/gate.js";
 import { ApplicationFit, type Fit } from "../../app/migrations.js";
-import { type AppClaim, DEFAULT_APP, LOG_APP, mayRun, type Owner, ownerOf, recordedApp } from "../../app/ownership.js";
+import {
+  type AppClaim,
+  DEFAULT_APP,
+  isRecordedPublic,
+  LOG_APP,
+  mayRun,
+  type Owner,
+  ownerOf,
+  recordedApp,
+} from "../../app/ownership.js";
 import { RequestError } from "../../base/errors.js";
 import type { CoreConfig } from "../config.js";
 import { nodeInfos } from "../state/tables.js";
@@ -15,18 +25,21 @@ export class Fitness {
   readonly claim: AppClaim;
   readonly #config: CoreConfig;
   readonly #migrations: ApplicationFit;
+  /** The programs of a folder can read its keys, and a simulated core has no ports. */
+  readonly #hasStrangers: boolean;
   #hasCaughtUp: boolean;
 
   constructor(config: CoreConfig) {
     this.claim = config.appClaim ?? claimOf(config.app);
     this.#config = config;
     this.#migrations = new ApplicationFit(config.app);
+    this.#hasStrangers = config.isEmbedded !== true && config.appClaim !== undefined;
     this.#hasCaughtUp = config.isEmbedded === true;
   }
 
-  /** `other` means that the ledger belongs to another application. */
+  /** `other` means that the ledger belongs to another application, or waits for a choice. */
   in(state: Reader): Fit | "other" {
-    return this.isOther(state) ? "other" : this.#migrations.in(state);
+    return this.isOther(state) || this.lacksChoice(state) ? "other" : this.#migrations.in(state);
   }
 
   isOther(state: Reader): boolean {
@@ -35,7 +48,17 @@ export class Fitness {
   }
 
   ownerOf(state: Reader): Owner {
-    return ownerOf(state, this.#config.isEmbedded !== true);
+    return ownerOf(state, this.#config.isEmbedded !== true && this.claim.isPublic !== true);
+  }
+
+  /**
+   * Whether neither the ledger nor the operator says who may use the default application. A guess
+   * would either leave the data open, or lock out users who have no keys.
+   */
+  lacksChoice(state: Reader): boolean {
+    const { name, isPublic } = this.claim;
+    if (!this.#hasStrangers || name !== DEFAULT_APP || isPublic === true) return false;
+    return !isRecordedPublic(state) && recordedApp(state) !== LOG_APP;
   }
 
   /**
@@ -69,7 +92,8 @@ export class Fitness {
   inspectRule(latest: Reader): App["inspect"] {
     const { app, isEmbedded } = this.#config;
     const isBuiltIn = this.claim.name === DEFAULT_APP || this.claim.name === LOG_APP;
-    if (isBuiltIn && !isEmbedded && this.isOther(latest)) return () => false;
+    if (isBuiltIn && !isEmbedded && (this.isOther(latest) || this.lacksChoice(latest))) return () => false;
+    if (app.inspect === ifPublic && (!this.#hasStrangers || isRecordedPublic(latest))) return everyone;
     return this.isLog(latest) ? readsEverything : app.inspect;
   }
 }

@@ -1,12 +1,17 @@
 /** Decides who may look into a service whose application does not allow it to everyone. */
 import type { RoutedRequest } from "../../app/accept.js";
-import { authenticated, MEMBER_PASS } from "../../app/callers.js";
+import { authenticated, ifPublic, MEMBER_PASS } from "../../app/callers.js";
 import { FOR_EVERY_KEY } from "../../app/log/gate.js";
+import { RequestError } from "../../base/errors.js";
 import { isSerializable } from "../../base/query.js";
 import type { Route } from "../feature.js";
 import { memberCertificates, nodeInfos } from "../state/tables.js";
 import { passCheck } from "./member-passes.js";
 import type { NodeParts } from "./node-parts.js";
+
+const NOT_PUBLIC =
+  "Only members may look into this service. Prove that you are one, as with --member-key. " +
+  "Its owner can let everybody look, with --public or with `inspect: everyone` in the application.";
 
 /** @throws RequestError `unauthenticated`, `forbidden`, `overloaded`, `no-primary`. */
 type Check = (route: Route, request: RoutedRequest, path: string, nowMs: number) => void;
@@ -31,7 +36,8 @@ export function inspectorCheck(parts: NodeParts): Check {
     }
     const pass = request.headers[MEMBER_PASS];
     const rule = FOR_EVERY_KEY.has(path) && execution.isLog ? authenticated : inspect;
-    if (pass === undefined) execution.requireCaller(rule, request, nowMs);
-    else requirePass(pass, nowMs);
+    if (pass !== undefined) requirePass(pass, nowMs);
+    else if (rule === ifPublic) throw new RequestError("unauthenticated", NOT_PUBLIC);
+    else execution.requireCaller(rule, request, nowMs);
   };
 }

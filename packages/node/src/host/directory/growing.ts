@@ -2,39 +2,33 @@
 import type { Reader } from "@sealane/kv";
 import { safeText } from "@sealane/wire";
 import type { App } from "../../app/app.js";
+import { openPartsOf } from "../../app/app-claim.js";
 import { migrationProgress } from "../../app/migrations.js";
-import { type AppClaim, DEFAULT_APP, LOG_APP, mayRun, otherAppText } from "../../app/ownership.js";
-import { nameOf } from "../../base/routing.js";
+import { type AppClaim, CLOSED_FOR_GOOD, DEFAULT_APP, LOG_APP, mayRun, otherAppText } from "../../app/ownership.js";
 import { NodeError } from "../shared/errors.js";
 import type { DataDir } from "./data-dir.js";
 
 const NAMED_MAX = 3;
 
-/** A log that `open` has used since it was served needs no `--app` to be served again. */
-export async function claimIn(dataDir: DataDir, given: AppClaim): Promise<AppClaim> {
-  const isLog = given.name === DEFAULT_APP && (await dataDir.readEmbedded()) === LOG_APP;
-  return isLog ? { name: LOG_APP, names: [LOG_APP] } : given;
-}
-
 /**
+ * The operator must confirm the parts of an application that are open to everybody.
  * @returns whether the directory was embedded so far.
  * @throws NodeError `other-app`, `not-public`.
  */
 export async function requireMayGrow(
   dataDir: DataDir,
   { app, appClaim }: { readonly app: App; readonly appClaim: AppClaim },
-  isConfirmed: boolean,
 ): Promise<boolean> {
   const before = await dataDir.readEmbedded();
   if (before === undefined) return false;
   requireSameApp(dataDir, before, appClaim);
+  const { name, isPublic = false } = appClaim;
+  if (before === LOG_APP && name === DEFAULT_APP && isPublic) throw new NodeError("not-public", CLOSED_FOR_GOOD);
   const open = openPartsOf(app);
-  if (isConfirmed || open.length === 0 || appClaim.name === LOG_APP) return true;
+  if (isPublic || open.length === 0 || name === DEFAULT_APP || name === LOG_APP) return true;
   const more = open.length > NAMED_MAX ? ` and ${open.length - NAMED_MAX} more` : "";
   const what = `So far only its owner could use the ledger in ${dataDir.path}. With ports, everybody who reaches them`;
-  const closed =
-    appClaim.name === DEFAULT_APP ? `Demand API keys with --app ${LOG_APP}` : "Give it an application with users";
-  const how = `${closed}, or confirm this with --public (in a program: public: true).`;
+  const how = "Give it an application with users, or confirm this with --public (in a program: public: true).";
   throw new NodeError("not-public", `${what} can use ${open.slice(0, NAMED_MAX).join(", ")}${more}. ${how}`);
 }
 
@@ -66,10 +60,4 @@ export function requireMigrations({ path }: DataDir, state: Reader, { migrations
       ? later
       : `but this application has "${safeText(other)}" there. Keep the names and their order, and add new ones at the end`;
   throw new NodeError("other-app", `${what}, ${why}.`);
-}
-
-function openPartsOf({ routes, inspect, browse }: App): string[] {
-  const endpoints = routes.filter(({ description }) => description?.isOpen ?? true).map(nameOf);
-  if (typeof inspect === "function") return endpoints;
-  return [...endpoints, typeof browse === "object" ? "all maps" : "the list of entries"];
 }

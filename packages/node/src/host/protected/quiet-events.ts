@@ -21,7 +21,6 @@ type Rules = {
 const keep = "keep";
 const RULES: Rules = {
   "application-failed": { what: keep, why: "outline" },
-  "no-application": {},
   migration: { name: keep, failure: "outline", skippedEvents: keep },
   problem: { what: keep, why: "outline" },
   issuer: { issuer: keep, state: keep, problem: "outline" },

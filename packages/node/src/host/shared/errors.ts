@@ -17,7 +17,7 @@ export type NodeErrorCode =
   | "other-app"
   /** The folder belongs to a service with ports. Use `connect` in place of `open`. */
   | "not-embedded"
-  /** Ports would show the data of an embedded ledger to everybody. Confirm that with `public`. */
+  /** The start needs `public`, or has it for a service that is closed. The message says which. */
   | "not-public"
   /** A node on another machine has taken over the directory. Run only one node in a directory. */
   | "data-dir-taken"
@@ -115,6 +115,7 @@ export function asNodeError(error: unknown): NodeError {
     return new NodeError("fault", "The node failed because of a bug. Please report it.", { cause: error });
   }
   const { code } = error;
-  const isOwnCode = code === "release-too-old" || code === "application-too-new" || code === "other-app";
+  const isOwnCode =
+    code === "release-too-old" || code === "application-too-new" || code === "other-app" || code === "not-public";
   return new NodeError(isOwnCode ? code : "fault", error.message, { cause: error });
 }

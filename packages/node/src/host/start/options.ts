@@ -6,7 +6,7 @@ import { nativeTokenSignatures as tokens } from "@sealane/crypto/native";
 import type { LedgerSecret } from "@sealane/ledger";
 import type { BackupPlace, RestorePlan } from "@sealane/ledger/backup";
 import type { App } from "../../app/app.js";
-import { claimOf } from "../../app/app-claim.js";
+import { servingClaimOf } from "../../app/app-claim.js";
 import type { AppClaim } from "../../app/ownership.js";
 import { recordsApp } from "../../app/records-app.js";
 import { defaultTimeouts, NODE_DEFAULTS } from "../../base/defaults.js";
@@ -163,9 +163,9 @@ export interface NodeOptions extends Voting {
   /** Where web pages connect. Give it at each start. Default: nowhere. */
   readonly web?: WebOptions;
   /**
-   * The application. Must be the same on all nodes. Default: JSON records by key, which anybody may
-   * read and write. A ledger that has run another application refuses that default, unless you give
-   * `recordsApp` here.
+   * The application. Must be the same on all nodes. Default: JSON records and events, for users with
+   * an API key. A new service writes its first key to `setting.txt` in the directory. A ledger that
+   * has run another application refuses that default.
    */
   readonly app?: App;
   /**
@@ -227,8 +227,9 @@ export interface NodeOptions extends Voting {
   /** Stops the node when it is aborted. */
   readonly signal?: AbortSignal;
   /**
-   * Confirms that a folder which `open` has used gets ports now. Everybody who reaches them can do
-   * what the application allows to `everyone`. It is needed once, and only for such an application.
+   * Lets everybody who reaches the ports use the default application, or inspect an application
+   * without callers. The ledger records it, so later starts and joiners need no option. A folder
+   * also needs it for the endpoints that its application allows to `everyone`. Default false.
    */
   readonly public?: boolean;
   /** Only `foundNodes` sets this. */
@@ -298,7 +299,7 @@ export function settingsOf({ service, ...options }: NodeOptions, environment = s
     ...rest,
     // Each event leaves the node through this function.
     ...(isProtected && observer && { observer: (event: NodeEvent) => observer(quietEvent(event)) }),
-    appClaim: claimOf(given.app),
+    appClaim: servingClaimOf(given.app, given.public === true),
     isProtected,
     cacheBytes,
     environment,

@@ -1,20 +1,24 @@
 /**
- * Records the application of the ledger, and keeps out the nodes that cannot run it
- * (docs/spec/node.md §7).
+ * Records the application of the ledger and whether it is public, and keeps out the nodes that
+ * cannot run it (docs/spec/node.md §7).
  */
-import type { Reader } from "@sealane/kv";
+import type { Reader, Transaction } from "@sealane/kv";
 import { safeText } from "@sealane/wire";
 import type { JoinerApp } from "@sealane/wire/internal";
 import { migrationProgress } from "../../../app/migrations.js";
 import {
+  CLOSED_FOR_GOOD,
   DEFAULT_APP,
+  isRecordedPublic,
   isSurelyDefault,
   LOG_APP,
   mayRun,
+  NOT_DECIDED,
   nameAfter,
   otherAppText,
   recordApp,
   recordedApp,
+  recordPublic,
 } from "../../../app/ownership.js";
 import { conflict, FaultError } from "../../../base/errors.js";
 import { formatsIn } from "../../../base/tables.js";
@@ -28,31 +32,39 @@ export function ownership({ config, log, outputs, execution: { fitness } }: Node
   const { claim } = fitness;
   /** What `look` has found last. */
   let wasOther = false;
-  const hasPorts = config.isEmbedded !== true;
-  const isDefault = claim.name === DEFAULT_APP;
-  const isAskedFor = claim.names === undefined;
-  let mayWarn = hasPorts && isDefault && !isAskedFor;
+  const isPublic = claim.isPublic === true;
 
-  const isDue = (latest: Reader): boolean => {
+  function isNameDue(latest: Reader): boolean {
     const before = recordedApp(latest);
     if (nameAfter(claim, before) === before || claim.isVisitor === true) return false;
-    if (claim.name === LOG_APP && formatsIn(latest) < FORMATS_WITH_LOG_GATE) return false;
-    return (!isDefault || isDefaultForGood(latest)) && migrator.canRun(latest);
-  };
+    if (claim.name === LOG_APP) return formatsIn(latest) >= FORMATS_WITH_LOG_GATE;
+    return claim.name !== DEFAULT_APP || isDefaultForGood(latest);
+  }
 
   /**
    * The default name overrides every sign of an application, so it must be certain. Before these
    * formats, an earlier release could still give the ledger an application, and record nothing.
    */
   function isDefaultForGood(latest: Reader): boolean {
-    return (hasPorts && isAskedFor) || (formatsIn(latest) >= FORMATS_WITH_SEALING_2 && isSurelyDefault(latest));
+    const isAskedFor = isPublic || (claim.names === undefined && config.isEmbedded !== true);
+    return isAskedFor || (formatsIn(latest) >= FORMATS_WITH_SEALING_2 && isSurelyDefault(latest));
+  }
+
+  function isPublicDue(latest: Reader): boolean {
+    return isPublic && !isRecordedPublic(latest) && !fitness.isLog(latest);
+  }
+
+  function record(tx: Transaction): void {
+    if (isPublicDue(tx)) recordPublic(tx);
+    recordApp(tx, claim);
   }
 
   const duty: Duty = {
     take(store) {
-      if (!isDue(store.read("latest"))) return [];
+      const latest = store.read("latest");
+      if (!(isNameDue(latest) || isPublicDue(latest)) || !migrator.canRun(latest)) return [];
       const tx = store.begin();
-      recordApp(tx, claim);
+      record(tx);
       return tx.writeSet();
     },
   };
@@ -61,7 +73,7 @@ export function ownership({ config, log, outputs, execution: { fitness } }: Node
     checkRequest: (latest, _id, _request, { app }) => app && checkJoiner(latest, app),
     checkBallot: () => ({}),
     checkFirst(tx) {
-      if (config.start.type === "new") recordApp(tx, claim);
+      if (config.start.type === "new") record(tx);
       return {};
     },
     allowsReturn: () => false,
@@ -83,33 +95,42 @@ export function ownership({ config, log, outputs, execution: { fitness } }: Node
     );
   }
 
-  function refusal(latest: Reader): FaultError {
-    return new FaultError("other-app", otherAppText("The ledger", fitness.ownerOf(latest), claim.name));
+  /** Why this node cannot answer for its service. Only a whole ledger shows a lack of choice. */
+  function misfit(latest: Reader, isWhole: boolean): FaultError | undefined {
+    if (claim.isVisitor === true) return undefined;
+    if (fitness.isOther(latest))
+      return new FaultError("other-app", otherAppText("The ledger", fitness.ownerOf(latest), claim.name));
+    return isWhole && fitness.lacksChoice(latest) ? new FaultError("not-public", NOT_DECIDED) : undefined;
   }
 
-  /** @throws FaultError `other-app`. */
+  /** A node that runs while its service is closed follows the ledger. A later start is refused. */
+  function requireNotClosed(latest: Reader): void {
+    if (isPublic && fitness.isLog(latest)) throw new FaultError("not-public", CLOSED_FOR_GOOD);
+  }
+
+  /** @throws FaultError `other-app`, `not-public`. */
   function assertMayStart(): void {
     const latest = log.store.read("latest");
-    if (claim.isVisitor !== true && fitness.isOther(latest)) throw refusal(latest);
+    const refusal = misfit(latest, config.start.type === "recover" || isCaughtUp(latest));
+    if (refusal !== undefined) throw refusal;
+    requireNotClosed(latest);
   }
 
   /**
    * The ledger may get another application while this node runs. A node that counts for majorities
    * must then stay, because the others may need it.
-   * @throws FaultError `other-app` on a joiner, which a node of an earlier release has let in.
+   * @throws FaultError `other-app`, `not-public` on a joiner.
    */
   function look(): void {
     const latest = log.store.read("latest");
-    if (mayWarn && isCaughtUp(latest)) {
-      mayWarn = false;
-      if (recordedApp(latest) === undefined && !fitness.isOther(latest)) outputs.observe?.({ type: "no-application" });
-    }
-    const isOther = claim.isVisitor !== true && fitness.isOther(latest) && isCaughtUp(latest);
-    const isNews = isOther && !wasOther;
+    const isJoining = log.standing.phase === "joining";
+    if (isJoining) requireNotClosed(latest);
+    const isOther = (fitness.isOther(latest) || fitness.lacksChoice(latest)) && isCaughtUp(latest);
+    const refusal = isOther && !wasOther ? misfit(latest, true) : undefined;
     wasOther = isOther;
-    if (!isNews) return;
-    if (log.standing.phase === "joining") throw refusal(latest);
-    outputs.observe?.({ type: "application-failed", what: "this node", why: refusal(latest).message });
+    if (refusal === undefined) return;
+    if (isJoining) throw refusal;
+    outputs.observe?.({ type: "application-failed", what: "this node", why: refusal.message });
   }
 
   /** A joiner replays the history first. Only its own record shows that it has caught up. */
