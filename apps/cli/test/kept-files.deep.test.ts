@@ -42,7 +42,7 @@ test("after a new key, a node or a ledger confirms a true file whole, and refuse
   await ok("proof", "get", "never", "--out", at("absent"), ...service);
   await ok("proof", "export", ...EVER, "--prefix", "a/", "--out", at("prefix"), ...service);
   const period = `since=2020-01-01T00:00:00Z&until=${new Date().toISOString()}`;
-  const page = JSON.stringify(await client.call(`GET /changes?proof=true&${period}`));
+  const page = JSON.stringify(await client.call(`GET /changes?proof=true&proofVersion=1&${period}`));
   const html = (text) => auditFileStart(node.serviceCertificate) + auditFilePage(text) + auditFileEnd();
   await writeFile(at("version-1"), html(page));
 
@@ -55,7 +55,10 @@ test("after a new key, a node or a ledger confirms a true file whole, and refuse
     await forge("outdated", (proof) => Object.assign(proof, { last, issuedAt: JSON.parse(page).issuedAt })),
   );
   await writeFile(at("false-absence"), await forge("absent", (proof) => Object.assign(proof, { key: "b/1" })));
-  await writeFile(at("page"), JSON.stringify(await client.call(`GET /changes?proof=true&prefix=a/1&${period}`)));
+  await writeFile(
+    at("page"),
+    JSON.stringify(await client.call(`GET /changes?proof=true&proofVersion=1&prefix=a/1&${period}`)),
+  );
   await writeFile(at("false-prefix"), html(await forge("page", (each) => Object.assign(each, { prefix: "" }))));
 
   await ok("rotate-service-key", "--member-key", at("node0/member0.private.pem"), ...service);
@@ -161,7 +164,7 @@ test("a restore is named, and its ledger and backup give proofs without a servic
   await ok("proof", "export", "--from", after.toISOString(), "--out", at("later"), ...service);
   await writeFile(
     at("old"),
-    JSON.stringify(await client.call(`GET /records/k/history?proof=true&at=${lostAt.toISOString()}`)),
+    JSON.stringify(await client.call(`GET /records/k/history?proof=true&proofVersion=1&at=${lostAt.toISOString()}`)),
   );
   expect(await verdictOf(at("old"), ...trust)).toMatchObject({ code: 0, recoveries: null });
   expect(await verdictOf(at("old"), ...trust, "--with", apiUrl)).toMatchObject({ recoveries, change: { value: "2" } });
@@ -226,7 +229,9 @@ test("the largest values have a proof, and block no export", async () => {
   const onRows = (rows) => void digests.push(...rows.map(({ value }) => digestOf(value)));
   const verdict = await verify(await readFile(at("audit.html")), { serviceCertificate, onRows });
   expect([verdict.result, digests]).toEqual(["proven", Object.values(VALUES).map(digestOf)]);
-  await expect(client.call("GET /blobs/escapes?proof=true")).rejects.toMatchObject({ code: "too-large" });
+  await expect(client.call("GET /blobs/escapes?proof=true&proofVersion=1")).rejects.toMatchObject({
+    code: "too-large",
+  });
 
   // This application lets nobody browse, so the check needs the endpoint.
   const proofs = new Proofs(client);

@@ -1,14 +1,10 @@
-/** Programs and clients for release 0.1.0 still work. */
+/** Programs for release 0.1.0 still work. */
 import { parseCertificate } from "@sealane/crypto";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { map, utf8Text } from "@sealane/kv";
-import { parseJson } from "@sealane/wire/api";
 import { expect, expectTypeOf, it } from "vitest";
 import { z } from "zod";
-import { undecided } from "../src/base/errors.js";
-import { refusal } from "../src/base/request.js";
 import { newServiceKeys } from "../src/core/index.js";
-import { forOldClient } from "../src/host/api/deprecated.js";
 import { defineApp, keyHistory } from "../src/index.js";
 import { call, found, selfSigned } from "./support.js";
 
@@ -50,18 +46,4 @@ it("an application with reads, writes and histories runs, and sees the certifica
 
 it("newServiceKeys takes its options after a time", () => {
   expect(newServiceKeys(suite, 0, { curve: "P-256" }).keyPair.publicKey.curve).toBe("P-256");
-});
-
-const OLD = { accept: "application/json", "sec-fetch-mode": "cors" };
-
-it.each([
-  ["the client of 0.1.0", OLD, "no-quorum"],
-  ["a later client", { ...OLD, "write-id": "a.1" }, "undecided"],
-  ["a later client's call", { ...OLD, "idempotency-key": "a" }, "undecided"],
-  ["curl", { accept: "application/json" }, "undecided"],
-  ["a plain fetch", { ...OLD, accept: "*/*" }, "undecided"],
-])("%s gets the code that it knows for a write without a majority", (_, headers, code) => {
-  const request = { method: "PUT", path: "/records/a", headers, body: new Uint8Array() };
-  const { body } = forOldClient(request, refusal(undecided("No quorum.", undefined)), false);
-  expect(parseJson(body)).toMatchObject({ error: { code, retryable: code === "no-quorum" } });
 });

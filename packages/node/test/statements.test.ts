@@ -114,7 +114,7 @@ describe("a recorded proof", () => {
     ["history?key=a&record=true", 'needs "proof=true"'],
     ["changes?record=true", 'needs "proof=true"'],
     [`changes?at=${minute(0)}`, 'needs "proof=true"'],
-    ["history?key=a&proof=true&record=true", 'needs "proofVersion=3"'],
+    ["history?key=a&proof=true&proofVersion=1&record=true", 'Leave out the parameter "proofVersion"'],
     ["history?key=a&proof=true&proofVersion=2&record=yes", 'must be "true" or "false"'],
     [`changes?${STATE}2.1`, "needs a time"],
     [`changes?${STATE}${minute(0)}&since=${minute(0)}`, 'does not go with "at"'],
@@ -201,7 +201,9 @@ describe("an application", () => {
     expect(post(forged, "notes", "")).toBe(401);
     expect(post(undefined, callerOfEntry.name, forged)).toBe(500);
     expect(post(undefined, "sealane.statement", "{}")).toBe(500);
-    expect(post(undefined, callerOfEntry.name, "ada")).toBe(200);
+    for (const user of [undefined, "eve"]) expect(post(user, callerOfEntry.name, "ada")).toBe(500);
+    expect(post(undefined, "sealane.stamp", "")).toBe(500);
+    expect(post(undefined, "notes", "ada")).toBe(200);
   });
 
   it("shows proofs of public maps to inspectors only while it has had no caller", () => {

@@ -6,10 +6,10 @@ import { type NodeOptions, type RunningNode, startNode } from "@sealane/node";
 import { Agent, fetch } from "undici";
 import { expect, onTestFinished, test } from "vitest";
 import type { Server } from "../src/ask.js";
-import { FIRST_RELEASE, PATIENCE_MS, type Programs, until, voting } from "../src/programs.js";
+import { FIRST_RELEASE, hasEvents, PATIENCE_MS, type Programs, until, voting } from "../src/programs.js";
 import { programsOf, TODAY, temporaryDir } from "./support.js";
 
-export async function start(dataDir: string, options: Partial<NodeOptions> = {}): Promise<RunningNode> {
+async function start(dataDir: string, options: Partial<NodeOptions> = {}): Promise<RunningNode> {
   const node = await startNode({
     dataDir,
     service: { type: "new" },
@@ -21,7 +21,7 @@ export async function start(dataDir: string, options: Partial<NodeOptions> = {})
   return node;
 }
 
-export function joining({ apiUrl: url, serviceCertificate = "" }: Server): Pick<NodeOptions, "service"> {
+function joining({ apiUrl: url, serviceCertificate = "" }: Server): Pick<NodeOptions, "service"> {
   return { service: { type: "join", url, serviceCertificate } };
 }
 
@@ -29,7 +29,7 @@ export function joining({ apiUrl: url, serviceCertificate = "" }: Server): Pick<
  * A client that sends one HTTP request for each call. 0.1.0 has no other.
  * @param isImpatient - Its clock jumps past the time limit with each answer to a write.
  */
-export function fetchingClient(
+function fetchingClient(
   { name, library }: Programs,
   { apiUrl, serviceCertificate: ca }: RunningNode,
   isImpatient = false,
@@ -104,12 +104,14 @@ export function testClientsOf(releases: readonly string[]): void {
     const client = library.client.connect({ urls: [node.apiUrl], serviceCertificate: node.serviceCertificate });
     onTestFinished(() => client.close());
     await useClient(client, node, "by-session");
+    // Earlier clients refuse the state of a node with post-quantum channels.
+    if (!hasEvents(release)) return;
     for (const each of [client, fetchingClient(programs, node)]) expect(await each.state()).toHaveProperty("snapshots");
     expect(await command.run("status", ...asking)).toContain(node.nodeId);
   });
 
-  test.each(releases)(
-    "the client of %s gets the code that it knows for a write without a majority",
+  test.each(releases.filter((release) => release !== FIRST_RELEASE))(
+    "the client of %s learns that a write without a majority is undecided",
     async (release) => {
       const programs = await programsOf(release);
       const dir = await temporaryDir();
@@ -120,8 +122,7 @@ export function testClientsOf(releases: readonly string[]): void {
       await other.stop();
 
       const client = fetchingClient(programs, node, true);
-      const code = release === FIRST_RELEASE ? "no-quorum" : "undecided";
-      await expect(client.put("ship", 1)).rejects.toMatchObject({ code, txId: expect.any(String) });
+      await expect(client.put("ship", 1)).rejects.toMatchObject({ code: "undecided", txId: expect.any(String) });
     },
   );
 }

@@ -43,7 +43,6 @@ export const CHOOSERS = {
   "scrub-every": "image",
   "upgrade-after": "image",
   "replace-after": "image",
-  "old-clients": "image",
   public: "image",
   // The host may write the files that these three name. The node follows no link to them.
   archive: "image",

@@ -29,7 +29,6 @@ export interface NodeFlags extends KeeperFlags {
   readonly replaceAfter?: number;
   readonly archive?: readonly string[];
   readonly public?: boolean;
-  readonly oldClients?: boolean;
   readonly json?: boolean;
   readonly web?: ListenAddress;
   readonly webCert?: string;

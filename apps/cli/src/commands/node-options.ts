@@ -90,7 +90,6 @@ export function addNodeOptions(command: Command): Command {
     );
   return addKeeperOptions(command)
     .option("--public", "let everybody in without a key; the ledger records this, so give it once (default: closed)")
-    .option("--old-clients", "deprecated: tell clients of release 0.1.0 the state in the form that they know")
     .option(
       "--app <file>",
       `a module that exports your application as its default, or ${AUDIT_APP}; use the same one on all nodes; ${LOG_APP} closes a public service (default: records and events, for users with an API key)`,
@@ -158,6 +157,5 @@ export function nodeOptions(flags: NodeFlags, resumed: boolean): Omit<NodeOption
     ...(flags.upgradeAfter !== undefined && { upgradeAfterMs: flags.upgradeAfter }),
     ...(flags.replaceAfter !== undefined && { replaceAfterMs: flags.replaceAfter }),
     ...(flags.public === true && { public: true }),
-    ...(flags.oldClients === true && { oldClients: true }),
   };
 }

@@ -5,7 +5,7 @@
 import { integer, type Reader, type Transaction } from "@sealane/kv";
 import { STATEMENT_TABLE } from "@sealane/ledger/append";
 import { isStatementCaller, type WriteSet } from "@sealane/wire";
-import { migrationCaller, migrationOf } from "@sealane/wire/api";
+import { migrationOf } from "@sealane/wire/api";
 import { shape } from "@sealane/wire/internal";
 import { callerOfEntry, jsonTable, SINGLE } from "../base/tables.js";
 import { lastMigratedAt, migrationProgress } from "./migrations.js";
@@ -29,13 +29,13 @@ export type MigrationRun = shape.TypeOf<typeof Run>;
 export const migrationRuns = jsonTable("sealane.migrations.runs", integer, Run);
 
 /**
- * Adds to a transaction of a migration its name, and what it has changed.
+ * Adds to a transaction of a migration what it has changed.
  * @param before - The state without the transaction.
  */
 export function recordRun(
   tx: Transaction,
   before: Reader,
-  { name, first, time }: { readonly name: string } & Pick<MigrationRun, "first" | "time">,
+  { first, time }: Pick<MigrationRun, "first" | "time">,
 ): void {
   const { done, current } = migrationProgress(before);
   const fresh = { first, time, previous: lastMigratedAt(before), followsCaller: hasHadCallers(before) };
@@ -52,7 +52,6 @@ export function recordRun(
     }
     tx.map(migrationRuns).put(done.length, { ...run, begun: [...begun], rewritten: [...rewritten] });
   }
-  tx.map(callerOfEntry).put(SINGLE, migrationCaller(name));
 }
 
 /** A statement replaces the last caller. So it notes here that there has been a real one. */

@@ -7,6 +7,7 @@ import type { NodeCore } from "../core/node-core.js";
 import type { Output } from "../core/output.js";
 import type { OpenSession, SessionLink } from "./api/session-server.js";
 
+const STOPS = "This node stopped before it could answer this write.";
 const RESTARTS = "This node has found its page file damaged, and starts again.";
 
 interface Host {
@@ -69,7 +70,8 @@ export class OpenCalls {
    */
   end({ isSound, hasLostPage }: { readonly isSound: boolean; readonly hasLostPage: boolean }): void {
     for (const { resolve, isRead } of this.#answers.values())
-      if (isSound || hasLostPage) resolve(refusal(isSound || isRead ? stopping() : undecided(RESTARTS, undefined)));
+      if (isSound || hasLostPage)
+        resolve(refusal(isRead ? stopping() : undecided(isSound ? STOPS : RESTARTS, undefined)));
     this.#answers.clear();
     for (const link of this.#sessions.values()) link.end(SESSION_END.stopping, "This node is stopping.");
   }

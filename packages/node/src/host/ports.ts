@@ -78,7 +78,7 @@ export class Ports {
   /** @throws NodeError `address-in-use`, `bad-address`, `bad-certificate`. */
   static async open(setup: Setup, at: PortOptions, handlers: PortHandlers): Promise<Ports> {
     const { keys, problems } = setup;
-    const { suite, web, app, oldClients, standIns } = setup.settings;
+    const { suite, web, app, standIns } = setup.settings;
     const listen = standIns ? { node: FREE_PORT, api: FREE_PORT } : at;
     const webIdentity = web && (await readWebCertificate(web, hostDirOf(setup)));
     const pages = new WebPages(web?.origins ?? [], app.headers);
@@ -92,7 +92,7 @@ export class Ports {
     );
     let api: ApiServer | undefined;
     try {
-      const waiting = () => (oldClients || at.awaitsShares ? joinerIdentity(suite, keys, at.api.host) : undefined);
+      const waiting = () => (at.awaitsShares ? joinerIdentity(suite, keys, at.api.host) : undefined);
       const identity = at.keyring === undefined ? waiting() : identityOf(setup, at.keyring);
       const connectionsMax = connectionsForEach(web === undefined ? 1 : 2);
       const common = { connectionsMax, challenge: challengeOf(app), problems };

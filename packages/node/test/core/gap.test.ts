@@ -34,18 +34,17 @@ test.each([true, false])("it announces the gap only if its log shows formats 5: 
   expect("gapNonce" in sent[0]).toBe(keepsLog);
 });
 
-test.each([
-  ["application/json", undefined],
-  ["application/json; channel=3", undefined],
-  ["*/*", true],
-])("a client that accepts %s gets the gap: %s", (accept, gap) => {
-  const core = new NodeCore(restarted(true), 0);
-  const request = { id: 1, method: "GET", path: "/node/state", headers: { accept }, body: new Uint8Array() };
-  core.handle({ type: "request", request }, 0);
-  core.handle({ type: "work" }, 0);
-  core.handle({ type: "flush" }, 0);
-  let output = core.pollOutput();
-  while (output.type !== "respond" && output.type !== "wait") output = core.pollOutput();
-  const state = JSON.parse(Buffer.from(output.body).toString());
-  expect([state.view, state.gap]).toEqual([2, gap]);
-});
+test.each(["application/json", "application/json; channel=3", "*/*"])(
+  "a client that accepts %s sees the gap",
+  (accept) => {
+    const core = new NodeCore(restarted(true), 0);
+    const request = { id: 1, method: "GET", path: "/node/state", headers: { accept }, body: new Uint8Array() };
+    core.handle({ type: "request", request }, 0);
+    core.handle({ type: "work" }, 0);
+    core.handle({ type: "flush" }, 0);
+    let output = core.pollOutput();
+    while (output.type !== "respond" && output.type !== "wait") output = core.pollOutput();
+    const state = JSON.parse(Buffer.from(output.body).toString());
+    expect([state.view, state.gap]).toEqual([2, true]);
+  },
+);

@@ -23,7 +23,6 @@ import { withDetails, writeAnswer } from "../../app/reply.js";
 import { conflict, overloaded, RequestError, undecided } from "../../base/errors.js";
 import { allowsBody, TX_ID_HEADER, withStatus } from "../../base/http.js";
 import { type Answer, type Answering, jsonAnswer, refusal } from "../../base/request.js";
-import { callerOfEntry, SINGLE } from "../../base/tables.js";
 import type { ReplicatedLog } from "../log/replicated-log.js";
 import { type NamedWrite, recordWrite, writeIn } from "../state/write-ids.js";
 import type { CommitOutcome, CommitWaiters } from "./commit-waiters.js";
@@ -180,8 +179,7 @@ export class Writes {
   }
 
   #append(tx: Transaction, callerId: string | undefined, nowMs: number, claimsDigest?: Uint8Array): TxId {
-    if (callerId !== undefined) tx.map(callerOfEntry).put(SINGLE, callerId);
-    return this.#log.append(applicationWrites(tx, this.#log.store.read("latest")), nowMs, claimsDigest);
+    return this.#log.append(applicationWrites(tx, this.#log.store.read("latest"), callerId), nowMs, claimsDigest);
   }
 
   #statusOf({ seqno }: TxId): "committed" | "pending" {
@@ -210,8 +208,12 @@ export class Writes {
       missing = succeeded ? missing - 1 : 0;
       if (missing === 0) answer(succeeded ? given : refusal(otherwise));
     };
-    // This comes first, because it throws when too many reads wait.
-    this.#execution.whenNewest({ ready: () => finish(true), refuse: () => finish(false) }, nowMs);
+    try {
+      this.#execution.whenNewest({ ready: () => finish(true), refuse: () => finish(false) }, nowMs);
+    } catch (error) {
+      // Too many reads wait. That must not hide that an earlier attempt was executed.
+      throw error instanceof RequestError && otherwise.code === "undecided" ? otherwise : error;
+    }
     if (isCommitted) return;
     const deadlineMs = nowMs + this.#timeoutMs;
     this.#commits.add({ txId, deadlineMs, finish: (outcome) => finish(outcome === "committed") });

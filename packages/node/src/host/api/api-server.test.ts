@@ -208,3 +208,16 @@ it("stops sending a file that has to make room, and passes on the address of the
   await server.close(600_000); // This resolves when no connection is left.
   expect(remoteAddresses).toEqual(["127.0.0.1"]);
 });
+
+describe("a write that has reached the node is undecided", () => {
+  const PUT = "PUT /records/a HTTP/1.1\r\nhost: node\r\ncontent-length: 2\r\n\r\n{}";
+
+  it.each([
+    ["if invalid bytes follow it", `${PUT}}\r\n\r\n`, () => new Promise<never>(() => {})],
+    ["if the node fails", PUT, () => Promise.reject(new Error("a bug"))],
+  ])("%s", async (_, sent, handler) => {
+    const { socket } = await serving(handler);
+    socket.write(sent);
+    expect(String((await once(socket, "data"))[0])).toMatch(/^HTTP\/1.1 504 /);
+  });
+});

@@ -11,7 +11,7 @@ import { pipeline } from "node:stream/promises";
 import { clearTimeout, setTimeout } from "node:timers";
 import type { SecureContextOptions } from "node:tls";
 import { errorCode } from "@sealane/wire";
-import { RequestError } from "../../base/errors.js";
+import { RequestError, undecided } from "../../base/errors.js";
 import { allowsBody } from "../../base/http.js";
 import { type Answer, BODY_BYTES_MAX, BODY_TOO_LARGE, type ClientRequest, refusal } from "../../base/request.js";
 import type { QueueState } from "../../base/vitals.js";
@@ -104,6 +104,8 @@ export class ApiServer {
   readonly #handler: ApiHandler;
   readonly #sendMs: number;
   readonly #options: Listening;
+  /** The writes of each connection that have no answer yet. */
+  readonly #writes = new WeakMap<Duplex, Set<IncomingMessage>>();
   #isOpen: boolean;
 
   private constructor(
@@ -133,7 +135,7 @@ export class ApiServer {
       (incoming, response) => void this.#serve(incoming, response),
     );
     this.#server.maxConnections = connectionsMax;
-    this.#server.on("clientError", refuseUnreadable);
+    this.#server.on("clientError", (error, socket) => refuseUnreadable(error, socket, this.#writes.get(socket)));
     this.#server.on("upgrade", sessionServer(this.#guests, sessions, silenceMs, pages));
     // The server's own listener starts TLS. Ours runs first and decides whether that happens.
     const beginTls = this.#server.listeners("connection");
@@ -190,16 +192,22 @@ export class ApiServer {
   /** Answers one request. Never throws. */
   async #serve(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
     this.#options.pages?.permitReading(incoming, response);
+    const { method, socket } = incoming;
+    const isRead = method === "GET" || method === "HEAD";
+    const writes = isRead ? undefined : (this.#writes.get(socket) ?? new Set<IncomingMessage>()).add(incoming);
+    if (writes !== undefined) this.#writes.set(socket, writes);
     try {
-      const gone = incoming.method === "GET" || incoming.method === "HEAD" ? goneSignal(response) : undefined;
-      const answer = await this.#answer(incoming, gone).finally(() => this.#guests.handleAnswer(incoming.socket));
+      const gone = isRead ? goneSignal(response) : undefined;
+      const answer = await this.#answer(incoming, gone).finally(() => this.#guests.handleAnswer(socket));
       if ("pieces" in answer) await sendFile(response, answer);
       else this.#send(response, answer);
     } catch (error) {
-      this.#send(response, refusal(error instanceof RequestError ? error : FAILED));
+      this.#send(response, refusal(error instanceof RequestError ? error : isRead ? FAILED : WRITE_FAILED));
       // Read and ignore the rest of a refused body. If the connection were closed instead, the
       // client would lose the answer.
       incoming.resume();
+    } finally {
+      writes?.delete(incoming);
     }
   }
 
@@ -226,9 +234,12 @@ export class ApiServer {
   }
 }
 
-/** Node.js would answer with a status alone. */
-function refuseUnreadable(error: Error, socket: Duplex): void {
-  const refused = unreadable(errorCode(error));
+/**
+ * Node.js would answer with a status alone.
+ * @param writes - The client would take this answer for that of a write that came before.
+ */
+function refuseUnreadable(error: Error, socket: Duplex, writes: Iterable<IncomingMessage> = []): void {
+  const refused = [...writes].some(({ complete }) => complete) ? CUT_OFF : unreadable(errorCode(error));
   // The refusal must not land in the middle of an earlier answer.
   if (refused !== undefined && socket.writable && socket.writableLength === 0) {
     const { status, body } = refusal(refused);
@@ -242,6 +253,8 @@ const FAILED = new RequestError(
   "internal",
   "This node failed to answer the request because of a bug. Please report it.",
 );
+const WRITE_FAILED = undecided("This node failed to answer because of a bug, which you should report.", undefined);
+const CUT_OFF = undecided('Invalid bytes followed this write. Check its header "content-length".', undefined);
 
 /** Aborted if the connection closes before the answer is sent. */
 function goneSignal(response: ServerResponse): AbortSignal {

@@ -7,9 +7,7 @@ import { methodNotAllowed, refuseConditions } from "../../base/http.js";
 import { type Answer, type ClientRequest, jsonAnswer, refusal } from "../../base/request.js";
 import { HOST_ROUTES } from "../../base/rights.js";
 import { patternOf } from "../../base/routing.js";
-import { forClient } from "../../core/features/membership/membership.js";
 import type { ApiHandler, ApiHandlers, FileEndpoint } from "./api-server.js";
-import { forOldClient } from "./deprecated.js";
 import { headersNamed } from "./http-forms.js";
 import { ShareDesk } from "./share-desk.js";
 
@@ -41,13 +39,13 @@ interface Host extends Pick<ApiHandlers, "openSession"> {
  * @param entriesOf - Such a node sends entries all the same while it repairs its files.
  */
 export function apiHandlers(
-  { app, oldClients = false }: { readonly app: App; readonly oldClients?: boolean },
+  { app }: { readonly app: App },
   hostOf: () => Host | undefined,
   stateOf: () => NodeState | undefined,
   desk = new ShareDesk(),
   entriesOf = (): FileEndpoint | undefined => undefined,
 ): ApiHandlers {
-  const answer: ApiHandler = async (request, gone) => {
+  const handleRequest: ApiHandler = async (request, gone) => {
     const host = hostOf();
     const route = hostRouteOf(request.path);
     // RFC 9110 §9.3.2: HEAD is GET. The server leaves out the body.
@@ -75,21 +73,14 @@ export function apiHandlers(
         return request.way === "web" ? NOT_FOR_PAGES : answerOf(method, "POST", () => desk.handleShare(request.body));
       case undefined: {
         const headers = headersNamed(app.headers, request.headers);
-        // The state depends on it. RFC 9110 §12.5.1: a request without it accepts anything.
-        if (request.path === "/node/state") headers.accept = request.headers.accept ?? "*/*";
         if (host !== undefined) return host.handleRequest({ ...request, method, headers }, gone);
         const state = request.path === "/node/state" && method === "GET" ? stateOf() : undefined;
-        return state === undefined
-          ? NOT_TRUSTED
-          : { status: 200, body: utf8(JSON.stringify(forClient(state, headers.accept))) };
+        return state === undefined ? NOT_TRUSTED : { status: 200, body: utf8(JSON.stringify(state)) };
       }
     }
   };
   return {
-    async handleRequest(request, gone) {
-      const given = await answer(request, gone);
-      return "pieces" in given ? given : forOldClient(request, given, oldClients);
-    },
+    handleRequest,
     openSession: (caller, link) => hostOf()?.openSession(caller, link),
     lastCommit: () => stateOf()?.committed,
     // A node without a core still answers a request for its state.

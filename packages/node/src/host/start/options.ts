@@ -208,12 +208,6 @@ export interface NodeOptions extends Voting {
    */
   readonly development?: boolean;
   /**
-   * Answers `state()` of clients of release 0.1.0, and opens the port for clients before the node
-   * is trusted. Then `state()` fails in later clients that do not use sessions. Default false.
-   * @deprecated Upgrade those clients.
-   */
-  readonly oldClients?: boolean;
-  /**
    * Called for each thing that the node does. The node waits for this function, so it must be fast.
    * Use `startMonitor` of `@sealane/monitor` to get log lines and metrics from it. Under SEV-SNP,
    * events have no path of a request, and of an error only its class and its frames.
@@ -239,7 +233,7 @@ export interface NodeOptions extends Voting {
 /** The options with their defaults. The core gets this value as it is. */
 export interface Settings
   extends Omit<CoreConfig, keyof NodeKeys | keyof Keyring | "nodeAddress" | "apiAddress" | "start" | "pages">,
-    Pick<NodeOptions, "archives" | "node" | "api" | "web" | "oldClients" | "observer" | "signal" | "standIns"> {
+    Pick<NodeOptions, "archives" | "node" | "api" | "web" | "observer" | "signal" | "standIns"> {
   /** Where another node is. A node that has moved needs it if the others have moved too. */
   readonly otherUrl: string | undefined;
   readonly environment: Environment;

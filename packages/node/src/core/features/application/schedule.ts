@@ -54,7 +54,7 @@ export function schedule({ config: { app, suite }, outputs, execution }: NodePar
     try {
       if (isDue) atOnce(run(tx, { now, random }));
       tx.map(scheduledRuns).put(name, next);
-      return applicationWrites(tx, store.read("latest"));
+      return applicationWrites(tx, store.read("latest"), undefined);
     } catch (error) {
       const failure = failureText(error);
       outputs.observe?.(withThrown(error, { type: "application-failed", what: `scheduled "${name}"`, why: failure }));

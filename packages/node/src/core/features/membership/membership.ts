@@ -56,7 +56,7 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
   const routes: Required<Feature>["routes"] = {
     "GET /node/state": {
       type: "local",
-      run: ({ headers }, nowMs) => forClient(state(nowMs), headers.accept),
+      run: (_, nowMs) => state(nowMs),
     },
     "GET /node/network": { type: "local", run: (_, nowMs) => network(nowMs) },
     "POST /node/join": joinerEndpoint(parts, joiners),
@@ -174,16 +174,4 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
     joiners,
     state,
   };
-}
-
-/**
- * Leaves out what a client of an earlier release would refuse. Its header `accept` shows the
- * release. A parameter could not do that, because earlier nodes would refuse it.
- */
-export function forClient(state: NodeState, accept: string | undefined): NodeState {
-  const { gap: _gap, waitsFor: _waitsFor, ...known } = state;
-  if (accept === "application/json; channel=3") return known; // 0.5.0
-  // Clients before 0.5.0 send no `accept` in a session, and the plain type over HTTP.
-  if (accept !== undefined && accept !== "application/json") return state;
-  return { ...known, channels: state.channels.map((each) => (each.version === 3 ? { ...each, version: 2 } : each)) };
 }

@@ -29,6 +29,9 @@ import { formerServices } from "../../state/tables.js";
 import { type RecordingPlan, recording, UPGRADE } from "./recording.js";
 import { keySubject, prefixSubject } from "./subject.js";
 
+const PROOF_VERSION = "4";
+const NO_VERSION = 'Leave out the parameter "proofVersion".';
+
 /** What the service signs in a receipt in COSE form. */
 const SIGNATURE_SUBJECT = "sealane/ledger/signature";
 
@@ -46,15 +49,16 @@ interface ProofPlan {
 }
 
 /** @throws RequestError `malformed`, `not-found`. */
-export function proofQuestion(asking: Asking, history: KeyHistory | MapHistory, query: Query): Question {
+export function proofQuestion(asking: Asking, history: KeyHistory | MapHistory, asked: Query): Question {
   const { parts, past } = asking;
   const { log } = parts;
-  const { proofVersion = "1" } = query;
+  const { proofVersion = PROOF_VERSION } = asked;
+  const query: Query = { ...asked, proofVersion };
   if (!/^[1-4]$/.test(proofVersion)) throw malformed('The parameter "proofVersion" must be 1, 2, 3 or 4.');
   const isState = "prefix" in history && query.at !== undefined;
   if (isTrue(query, "record") || isState) {
     if (proofVersion === "1")
-      throw malformed(`The parameter "${isState ? "at" : "record"}" needs "proofVersion=3" here. Add it.`);
+      throw malformed(`Version 1 of proofs has no "${isState ? "at" : "record"}" here. ${NO_VERSION}`);
     return recordedQuestion(asking, history, query);
   }
   // A node that has not asked the others may be far behind. It vouches only for what it has seen.
@@ -110,8 +114,7 @@ function* explainingSize(search: Search): Search {
     return yield* search;
   } catch (error) {
     if (!(error instanceof LedgerError && error.code === "too-large")) throw error;
-    const advice = 'Use a newer client, or add the parameter "proofVersion=3".';
-    throw new RequestError("too-large", `A value is too large for version 1 of proofs. ${advice}`);
+    throw new RequestError("too-large", `A value is too large for version 1 of proofs. ${NO_VERSION}`);
   }
 }
 

@@ -107,7 +107,7 @@ function named({ keyCodecs, wouldMislead }: CodecNeed, isAllowed: boolean): Code
 function needsCodecs(): Error {
   return malformed(
     "The keys of this map had another codec at that time than a reader of this proof would assume. " +
-      'Upgrade the client and all nodes, or add the parameter "proofVersion=3".',
+      'Upgrade all nodes, and leave out the parameter "proofVersion".',
   );
 }
 
@@ -116,7 +116,7 @@ function encoded(
   part: "key" | "prefix",
   codecs: NonNullable<Codecs>,
   known: KnownMap,
-  { proofVersion = "1" }: Query,
+  { proofVersion }: Query,
 ): { readonly bytes: Uint8Array; readonly codecs: NonNullable<Codecs> } {
   const bytes = typeof given === "string" ? encodeTyped(given, codecs, part) : given;
   if (typeof bytes === "string") throw malformed(bytes);

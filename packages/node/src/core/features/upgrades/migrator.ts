@@ -6,7 +6,7 @@
 import type { Reader, Store } from "@sealane/kv";
 import { lastTime } from "@sealane/ledger/append";
 import type { WriteSet } from "@sealane/wire";
-import type { UpgradeState } from "@sealane/wire/api";
+import { migrationCaller, type UpgradeState } from "@sealane/wire/api";
 import { EVENTS_TABLE } from "@sealane/wire/internal";
 import { beginWithEnds } from "../../../app/expiry.js";
 import { recordRun } from "../../../app/migration-runs.js";
@@ -55,9 +55,9 @@ export function migratorOf({ config: { app, suite, development }, outputs, execu
     try {
       migrateOn(tx, next, { now, random });
       const time = Math.max(Math.floor(now), lastTime(latest) ?? 0);
-      recordRun(tx, latest, { name: next.name, first: store.lastSeqno + 1, time });
+      recordRun(tx, latest, { first: store.lastSeqno + 1, time });
       let skipped = 0;
-      const writeSet = applicationWrites(tx, latest, (all) => {
+      const writeSet = applicationWrites(tx, latest, migrationCaller(next.name), (all) => {
         const rest = withoutEvents(all, latest);
         skipped = next.before?.name === records.name ? latest.size(EVENTS_TABLE) : rest.skipped;
         return rest.writeSet;
