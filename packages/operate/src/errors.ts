@@ -1,4 +1,8 @@
 /** The package's own error. A `LedgerError` or a `WitnessError` passes through it unchanged. */
+import { ANY, checkOptions, FLAG } from "@sealane/wire/internal";
+
+/** These options are true or false in every call. */
+const FLAGS = ["dryRun", "isCommitted", "newestFirst"];
 
 export type OperateErrorCode =
   /** An option is missing, or has the wrong form. Nothing was changed. */
@@ -36,10 +40,15 @@ export class OperateError extends Error {
  * An option with a typo must not be ignored. For example, it could name the end of a restore.
  * @throws {OperateError} `bad-option` for an option that is missing or unknown.
  */
-export function requireOptions<T extends object>(options: T, required: (keyof T)[], optional: (keyof T)[]): void {
-  if (typeof options !== "object") throw new OperateError("bad-option", "give the options as an object");
-  const unknown = Object.keys(options).find((name) => ![...required, ...optional].some((known) => known === name));
-  if (unknown !== undefined) throw new OperateError("bad-option", `there is no option "${unknown}"`);
+export function requireOptions<T extends object>(
+  call: string,
+  options: T,
+  required: readonly (keyof T)[],
+  optional: readonly (keyof T)[],
+): void {
+  const rowOf = (name: keyof T) => [name, FLAGS.includes(String(name)) ? FLAG : ANY];
+  const known = Object.fromEntries([...required, ...optional].map(rowOf));
+  checkOptions(call, options ?? null, known, (message) => new OperateError("bad-option", message));
   const missing = required.find((name) => options[name] === undefined);
   if (missing !== undefined) throw new OperateError("bad-option", `the option "${String(missing)}" is missing`);
 }

@@ -1,7 +1,9 @@
 /** The report with its viewer. `@sealane/verify` describes and checks the data in it. */
+
 import { createHash } from "node:crypto";
 import { VIEWER } from "@sealane/receipt/viewer/internal";
 import { DATA_START, firstLine, readAuditLines } from "@sealane/verify/parts";
+import { ANY, checkOptions, FLAG } from "@sealane/wire/internal";
 
 /** The SHA-256 of the viewer of each earlier release. */
 const EARLIER_VIEWERS = [
@@ -41,8 +43,14 @@ export interface AuditFileOptions {
  * const html = auditFileStart(pem) + pages.map(auditFilePage).join("") + auditFileEnd();
  */
 export function auditFileStart(serviceCertificate: string, options: AuditFileOptions = {}): string {
-  const { version, title, issuer, timeZone, hasDetails } = options;
-  return `${VIEWER}\n${DATA_START}\n${firstLine(serviceCertificate, { version, title, issuer, timeZone, hasDetails })}`;
+  checkOptions("auditFileStart", options, {
+    version: [1, 2],
+    title: ANY,
+    issuer: ANY,
+    timeZone: ANY,
+    hasDetails: FLAG,
+  });
+  return `${VIEWER}\n${DATA_START}\n${firstLine(serviceCertificate, options)}`;
 }
 
 /** Whether this release, or an earlier one, writes exactly this viewer. */

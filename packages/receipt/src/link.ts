@@ -11,6 +11,7 @@
  */
 import { ReceiptError } from "@sealane/verify";
 import { base64, concatBytes, fromBase64, fromHex, hex, utf8 } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 
 const VERSION = 1;
 const HEAD_BYTES = 9;
@@ -36,10 +37,9 @@ export interface Proof {
  * const { serviceKey } = await verifyReceipt(receipt, { crypto, serviceCertificate });
  * const url = `https://example.com/receipt.html#${linkTo({ receipt, service: serviceKey })}`;
  */
-export function linkTo(
-  { receipt, service, record = new Uint8Array() }: Proof & { readonly service: Uint8Array },
-  form: "text" | "digits" = "text",
-): string {
+export function linkTo(proof: Proof & { readonly service: Uint8Array }, form: "text" | "digits" = "text"): string {
+  checkOptions("linkTo", proof, { receipt: ANY, service: ANY, record: ANY });
+  const { receipt, service, record = new Uint8Array() } = proof;
   const body = typeof receipt === "string" ? utf8(receipt) : receipt;
   const head = new DataView(new ArrayBuffer(HEAD_BYTES));
   head.setUint8(0, VERSION);

@@ -1,6 +1,6 @@
 /** Makes sure that neither a typo nor the kind of a file lets a demand go unchecked. */
 import { fieldsOf } from "@sealane/wire";
-import { isRecoveryName } from "@sealane/wire/internal";
+import { ANY, checkOptions, isRecoveryName, type Known } from "@sealane/wire/internal";
 import { KIND_NAMES, type Kind, kindName } from "./kinds.js";
 import { LEVELS } from "./level.js";
 import { ReceiptError } from "./receipt/errors.js";
@@ -52,13 +52,22 @@ const RULES: Readonly<Record<keyof VerifyOptions, Rule>> = {
 
 /** @throws {TypeError} for an option that is missing, unknown, or has another form. */
 export function requireValid(options: VerifyOptions): void {
-  const unknown = Object.keys(fieldsOf(options)).find((name) => !Object.hasOwn(RULES, name));
-  if (unknown !== undefined) throw new TypeError(`verify has no option "${unknown}"`);
+  checkOptions("verify", options, anyOf(...Object.keys(RULES)));
+  const { asked, witnesses, timestamps, ledger } = options ?? {};
+  checkOptions('"asked"', asked, anyOf("map", "key", "row", "prefix", "log", "table", "since", "until", "at"));
+  checkOptions('"witnesses"', witnesses, anyOf("policy", "log", "recent"));
+  checkOptions('"recent"', witnesses?.recent, anyOf("now", "ageMax"));
+  checkOptions('"timestamps"', timestamps, anyOf("authority", "delayMsMax", "pauseMsMax"));
+  checkOptions('"ledger"', ledger, anyOf("root", "serviceIds"));
   for (const [name, [expected, fits]] of Object.entries(RULES)) {
     const value = fieldsOf(options)[name];
     if (value === undefined ? name === "serviceCertificate" && options.witnesses === undefined : !fits(value))
       throw new TypeError(`the option "${name}" must be ${expected}`);
   }
+}
+
+function anyOf(...names: readonly string[]): Known {
+  return Object.fromEntries(names.map((name) => [name, ANY]));
 }
 
 /** @throws {ReceiptError} `cannot-check`. */
@@ -95,11 +104,8 @@ function isAsked(value: unknown): boolean {
     since = 0,
     until = 0,
     at = 0,
-    ...others
   } = fieldsOf(value);
   return (
-    typeof value === "object" &&
-    Object.keys(others).length === 0 &&
     Array.isArray(row) &&
     row.length > 0 &&
     [map, log, table, ...row].every((text) => typeof text === "string") &&
@@ -120,16 +126,15 @@ function isReference(value: unknown): boolean {
 }
 
 function isTimestamps(value: unknown): boolean {
-  const { authority, delayMsMax = 0, pauseMsMax = 0, ...others } = fieldsOf(value);
+  const { authority, delayMsMax = 0, pauseMsMax = 0 } = fieldsOf(value);
   const hasBounds = [delayMsMax, pauseMsMax].every((ms) => typeof ms === "number" && ms >= 0);
-  return isFunction(authority) && hasBounds && Object.keys(others).length === 0;
+  return isFunction(authority) && hasBounds;
 }
 
 function isWitnesses(value: unknown): boolean {
-  const { policy, log, recent, ...others } = fieldsOf(value);
+  const { policy, log, recent } = fieldsOf(value);
   const { now, ageMax } = fieldsOf(recent);
   return (
-    Object.keys(others).length === 0 &&
     Array.isArray(fieldsOf(policy).logs) &&
     (log === undefined || isFunction(fieldsOf(log).read)) &&
     (recent === undefined || (typeof now === "number" && now < SECONDS_MAX && typeof ageMax === "number"))

@@ -5,6 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { decodeAscii } from "@sealane/crypto/input";
 import { base64, errorCode, fromHex, hex, parseNodeId, safeText, utf8 } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import { AttestationError } from "../errors.js";
 import { levelsOf, type TcbPart } from "../policy/products.js";
 import type { Quote, SnpClaims } from "../policy/quote.js";
@@ -55,6 +56,7 @@ export interface RequestOptions {
  * const quote = await requestQuote(await import("node:fs/promises"), nodeId);
  */
 export async function requestQuote(files: TsmFiles, nodeId: string, options: RequestOptions = {}): Promise<Quote> {
+  checkOptions("requestQuote", options, { endorsements: ANY, directory: ANY });
   const reportData = fromHex(parseNodeId(nodeId).padEnd(2 * REPORT_DATA_BYTES, "0"));
   const { report, table } = await inNewEntry(files, options.directory ?? TSM_DIRECTORY, (entry) =>
     exchange(files, entry, reportData),

@@ -18,7 +18,7 @@ export interface BackUpNodeOptions extends BackUpToOptions {
  * const { ok, last } = await backUpNode({ dataDir: "node0", to: "s3://backups/deeds" });
  */
 export async function backUpNode(options: BackUpNodeOptions): Promise<NodeBackedUp> {
-  requireOptions(options, ["dataDir", "to"], ["serviceCertificate", "snapshotsKept", "dryRun", "signal"]);
+  requireOptions("backUpNode", options, ["dataDir", "to"], ["serviceCertificate", "snapshotsKept", "dryRun", "signal"]);
   return backUpNodeIn(systemEnvironment, options);
 }
 

@@ -33,7 +33,7 @@ export interface RestoreRequest extends Pick<RestoreService, "serviceCertificate
  * const node = await startNode({ dataDir: "restored", service });
  */
 export async function prepareRestore(request: RestoreRequest): Promise<RestoreService> {
-  requireOptions(request, ["from", "serviceCertificate", "ledgerSecrets"], ["upTo"]);
+  requireOptions("prepareRestore", request, ["from", "serviceCertificate", "ledgerSecrets"], ["upTo"]);
   return prepareRestoreIn(systemEnvironment, request);
 }
 

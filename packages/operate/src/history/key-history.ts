@@ -147,6 +147,7 @@ export async function historyFromLedger(options: LedgerHistoryOptions): Promise<
 
 function checked(options: LedgerHistoryOptions) {
   requireOptions(
+    "historyFromLedger",
     options,
     ["ledger", "secrets", "serviceCertificate", "key"],
     ["map", "from", "to", "after", "newestFirst", "limit", "isCommitted", "signal"],

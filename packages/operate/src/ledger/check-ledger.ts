@@ -86,6 +86,7 @@ export type CheckedLedger =
  */
 export async function checkLedger(options: CheckLedgerOptions): Promise<CheckedLedger> {
   requireOptions(
+    "checkLedger",
     options,
     ["ledger"],
     ["serviceCertificate", "secrets", "receipts", "startsAt", "verifyQuote", "signal"],

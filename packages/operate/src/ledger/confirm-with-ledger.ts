@@ -41,7 +41,7 @@ export async function confirmWithLedger(
   proof: Uint8Array | string,
   options: ConfirmWithLedgerOptions,
 ): Promise<ProofOptions> {
-  requireOptions(options, ["ledger", "serviceCertificate"], ["secrets", "signal"]);
+  requireOptions("confirmWithLedger", options, ["ledger", "serviceCertificate"], ["secrets", "signal"]);
   const { secrets: _, ...unopened } = options;
   const anchor = anchorOf(proof);
   if (anchor === undefined)

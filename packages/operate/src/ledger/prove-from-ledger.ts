@@ -84,7 +84,7 @@ export interface LedgerExportPage {
  * const { proof } = await proveFromLedger({ ledger: "s3://backups/deeds", secrets, serviceCertificate, key: "ship-1" });
  */
 export async function proveFromLedger(options: LedgerProofOptions): Promise<LedgerProof> {
-  requireOptions(options, [...REQUIRED, "key"], [...OPTIONAL, "at"]);
+  requireOptions("proveFromLedger", options, [...REQUIRED, "key"], [...OPTIONAL, "at"]);
   const { map = "records", key, at } = options;
   const question = { map, key: textOrBytes(key, "key"), at: at === undefined ? undefined : momentOf(at) };
   const { source, checks, trust } = await open(options);
@@ -98,17 +98,14 @@ export async function proveFromLedger(options: LedgerProofOptions): Promise<Ledg
  * for await (const { page } of exportFromLedger({ ledger, secrets, serviceCertificate, since })) save(page);
  */
 export async function* exportFromLedger(options: LedgerExportOptions): AsyncGenerator<LedgerExportPage, void> {
-  requireOptions(options, [...REQUIRED, "since"], [...OPTIONAL, "until", "prefix"]);
+  requireOptions("exportFromLedger", options, [...REQUIRED, "since"], [...OPTIONAL, "until", "prefix"]);
   const { map = "records", prefix = "" } = options;
   const since = timeOf(options.since, "since");
   const until = options.until === undefined ? undefined : timeOf(options.until, "until");
   if (until !== undefined && since >= until) throw new OperateError("bad-option", '"since" must be before "until"');
   const question = { map, prefix: textOrBytes(prefix, "prefix"), since, until };
   if ("prefix" in options && prefix.length === 0)
-    process.emitWarning(
-      'an export has got an empty "prefix", which stands for all keys. If you mean that, leave it out',
-      "Sealane",
-    );
+    throw new OperateError("bad-option", 'the option "prefix" is empty. For all keys, leave it out');
   const { source, checks, trust } = await open(options);
   const found = await provePeriod(source, question, checks);
   // The prefix `shop-1` would show the events of `shop-10/`.

@@ -55,7 +55,7 @@ type Members = MemberKeys["members"];
  * const { ok, differences } = await checkConsortium({ client, members: [alice, bob] });
  */
 export async function checkConsortium(options: CheckConsortiumOptions): Promise<CheckedConsortium> {
-  requireOptions(options, ["client", "members"], ["recoveryThreshold", "founded", "since"]);
+  requireOptions("checkConsortium", options, ["client", "members"], ["recoveryThreshold", "founded", "since"]);
   const { client, founded, since } = options;
   const expected = fingerprintsOf(options.members);
   const holders = expected.filter(({ encryptionKey }) => encryptionKey !== null).length;

@@ -19,7 +19,7 @@ export interface ExpectedMember {
 export function fingerprintsOf(members: readonly ExpectedMember[]): MemberKeys["members"] {
   const seen = new Set<string>();
   return members.map((member, index) => {
-    requireOptions(member, ["key"], ["encryptionKey"]);
+    requireOptions("a member", member, ["key"], ["encryptionKey"]);
     const { key, encryptionKey } = member;
     const id = fingerprint(`the key of member ${index + 1}`, key, readMemberKey);
     if (seen.has(id)) throw new OperateError("bad-option", `the member ${id} is named twice. Name each one once`);

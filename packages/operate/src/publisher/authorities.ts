@@ -2,6 +2,7 @@
 import { createSecureContext } from "node:tls";
 import { readTlsIdentity, type TlsInput } from "@sealane/crypto/files";
 import { errorMessage } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import { OperateError } from "../errors.js";
 import type { ClientIdentity } from "../route.js";
 
@@ -31,11 +32,11 @@ export function readAuthorities(given: readonly (string | AuthorityOptions)[]): 
   return given.map((each) => readAuthority(URL.canParse(each) ? { url: `${each}` } : { ...each }));
 }
 
-function readAuthority({ url: address, policy, clientCertificate, ...others }: AuthorityOptions): Authority {
+function readAuthority(options: AuthorityOptions): Authority {
+  checkOptions("a time-stamp authority", options, { url: ANY, policy: ANY, clientCertificate: ANY }, badOption);
+  const { url: address, policy, clientCertificate } = options;
   if (!URL.canParse(address) || !/^https?:/.test(address)) throw badAddresses();
   const url = new URL(address);
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined) throw badOption(`a time-stamp authority has no option "${unknown}"`);
   if (policy !== undefined && (typeof policy !== "string" || !OID.test(policy)))
     throw badOption(`the time-stamp policy for ${url.host} must be an OID, such as 0.4.0.2023.1.1`);
   return { url, policy, identity: clientCertificate === undefined ? undefined : identityFor(url, clientCertificate) };

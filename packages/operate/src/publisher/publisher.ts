@@ -67,7 +67,7 @@ export async function openPublisherWith<Location>(
   options: PublisherOptionsWith<Location>,
   { committed, quiet }: Hints = {},
 ): Promise<Publisher> {
-  requireOptions(options, ["ledger", "to", "stateDir"], ["origin", "formerLog", "serviceCertificate"]);
+  requireOptions("openPublisher", options, ["ledger", "to", "stateDir"], ["origin", "formerLog", "serviceCertificate"]);
   const from = await openStore(options.ledger);
   const { ledger, committedSeqno, certificate } = await openSource(from, options.serviceCertificate);
   if (typeof certificate !== "string") await certificate(); // before a key is made
@@ -83,7 +83,7 @@ export async function openPublisherWith<Location>(
   return {
     key: formatKey(directory.signer.key),
     async publish(round = {}) {
-      requireOptions(round, [], ["policy", "timestamp", "signal"]);
+      requireOptions("publish", round, [], ["policy", "timestamp", "signal"]);
       const { policy: given = "quorum none", timestamp = [], signal } = round;
       const authorities = readAuthorities(timestamp);
       // Two rounds at once could sign checkpoints that the state directory does not remember.

@@ -40,8 +40,9 @@ export interface RunningWitness {
  * const witness = await startWitness({ stateDir: "witness", name: "auditor", logs: [logKey] });
  */
 export async function startWitness(options: WitnessOptions): Promise<RunningWitness> {
-  requireOptions(options, ["stateDir", "logs"], ["name", "listen", "onAlarm", "onError", "signal"]);
+  requireOptions("startWitness", options, ["stateDir", "logs"], ["name", "listen", "onAlarm", "onError", "signal"]);
   const { listen = { host: "127.0.0.1", port: 0 }, onAlarm, onError = () => {}, signal } = options;
+  requireOptions('"listen"', listen, ["host", "port"], []);
   const logs = [...new Set(options.logs)].map(logKey);
   const directory = await StateDirectory.open<WitnessNotes>(options.stateDir, "witness", options.name);
   const onDecision = (decision: WitnessDecision): void => {

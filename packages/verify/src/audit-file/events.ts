@@ -9,6 +9,7 @@
  */
 
 import { fromUtf8 } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import { membersIn } from "../proof/document.js";
 import { ExportCheck } from "../proof/export-check.js";
 import type { ExportFacts, NoticePart, ProvenChange, SidePart } from "../proof/facts.js";
@@ -65,6 +66,8 @@ export class AuditFileCheck {
 
   /** @param keepsValues - With false, the rows of a state have neither keys nor values. */
   constructor(options: ProofOptions, keepsValues = true) {
+    const known = { crypto: ANY, serviceCertificate: ANY, consistency: ANY, identities: ANY, ledger: ANY };
+    checkOptions("AuditFileCheck", options, { ...known, reference: ANY, onLeaf: ANY });
     this.#keepsValues = keepsValues;
     this.#options = options;
     this.#pages = new ExportCheck(options);

@@ -85,7 +85,16 @@ class FileCheck {
     this.head = head;
     this.anchors = anchors;
     this.#paths = anchors.paths;
-    this.#options = { ...trust, onLeaf: this.#paths?.onLeaf };
+    const { crypto, serviceCertificate, consistency, identities, ledger, reference } = trust;
+    this.#options = {
+      crypto,
+      serviceCertificate,
+      consistency,
+      identities,
+      ledger,
+      reference,
+      onLeaf: this.#paths?.onLeaf,
+    };
     this.#details = head.hasDetails ? new DetailsCheck(this.#options) : undefined;
   }
 

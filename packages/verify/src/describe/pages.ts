@@ -1,7 +1,7 @@
 /** Puts proofs, periods and states into words. Each headline ends with its level. */
 
 import { formatTxId, PROGRAM_SUFFIX } from "@sealane/wire";
-import { recoveryName } from "@sealane/wire/internal";
+import { ANY, checkOptions, FLAG, type Known, recoveryName } from "@sealane/wire/internal";
 import type { Asked } from "../asked.js";
 import type { AuditFacts } from "../audit-file/events.js";
 import { isVouched, LEVEL_TEXTS, type Level, levelOfPages, type PagedFacts, unansweredOf } from "../level.js";
@@ -39,6 +39,7 @@ export interface Checked {
   readonly acceptedRecoveries?: readonly string[] | undefined;
 }
 
+const CHECKED: Known<Checked> = { isWitnessed: FLAG, isLogAsked: FLAG, asked: ANY, now: ANY, acceptedRecoveries: ANY };
 /** The clock of a reader may be this far behind (docs/spec/proofs.md §9). */
 const READER_BEHIND_MS_MAX = 300_000;
 
@@ -57,6 +58,7 @@ const ENDINGS: Readonly<Record<Level, string>> = {
 
 /** Says what was written, by whom and when, and who vouches that no other change came between. */
 export function describeProof(facts: ProofFacts, checked: Checked = {}): Description {
+  checkOptions("describeProof", checked, CHECKED);
   const { change, older, next, at } = facts;
   const moment = at === undefined ? iso(facts.issuedAt) : "time" in at ? iso(at.time) : formatTxId(at.txId);
   const then = at !== undefined && "txId" in at ? `transaction ${moment}` : moment;
@@ -100,6 +102,7 @@ function isLinked({ change }: ProofFacts): boolean {
 
 /** Says whether the period is complete, and who vouches for that. */
 export function describeExport(facts: AuditFacts, checked: Checked = {}): Description {
+  checkOptions("describeExport", checked, CHECKED);
   const { isOver, hasOlder, prefix, events } = facts;
   const log = events && eventWords(events, facts.until);
   const period = events?.isState ? [] : [field("From", iso(facts.since)), field("Before", iso(facts.until))];
@@ -144,6 +147,7 @@ export function describeExport(facts: AuditFacts, checked: Checked = {}): Descri
 
 /** Says whether these are all values of the moment. */
 export function describeState(facts: StateFacts, checked: Checked = {}): Description {
+  checkOptions("describeState", checked, CHECKED);
   const { map, at, older } = facts;
   const about = keyWords(facts, checked.asked);
   const own = logWords(facts, about.name);
