@@ -498,6 +498,7 @@ tests:
       - { series: 'sealane_audit_failing{log="shop"}', values: 0x10 1x19 }
       - { series: 'sealane_audit_tables{log="shop", state="watched"}', values: 3x30 }
       - { series: 'sealane_audit_tables{log="shop", state="gap"}', values: 0x10 1x19 }
+      - { series: 'sealane_audit_tables{log="shop", state="undecided"}', values: 0x10 1x19 }
     promql_expr_test:
       - { expr: *firing, eval_time: 10m, exp_samples: [] }
       - expr: *firing
@@ -506,3 +507,4 @@ tests:
           - { labels: '{alertname="SealaneAuditBacklog"}', value: 1 }
           - { labels: '{alertname="SealaneAuditRelayFails"}', value: 1 }
           - { labels: '{alertname="SealaneAuditGap"}', value: 1 }
+          - { labels: '{alertname="SealaneAuditNewColumn"}', value: 1 }

@@ -340,3 +340,12 @@ groups:
           action: >-
             `sealane audit check` names the rows that differ. When you know the cause, record that with
             `sealane audit acknowledge`.
+      - alert: SealaneAuditNewColumn
+        expr: sealane_audit_tables{state="undecided"} > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: The audit log {{ $labels.log }} lacks the values of new columns in {{ $value }} tables.
+          action: >-
+            `sealane audit status` names the columns. Add each to `omit` or `reveal` in the settings, and
+            run `sealane audit attach`.

@@ -189,7 +189,7 @@ test("a pool loses no place to a silent connection, and no session to a lock", a
 test("SIGTERM ends a relay whose connections are silent", async () => {
   const { port, freeze } = await startProxy();
   const flags = ["--database", `postgresql://owner@${HOST}:${port}/postgres`, "--data-dir", join(dir, "ledger")];
-  await writeFile(join(dir, "audit.yaml"), "tables: { things: {} }");
+  await writeFile(join(dir, "audit.yaml"), "tables: { things: { omit: [] } }");
   const attached = await command(["audit", "attach", "--settings", join(dir, "audit.yaml"), ...flags]);
   expect(attached.code, attached.err).toBe(0);
   const io = new FakeIo();

@@ -18,6 +18,7 @@ const SETTINGS = `tables:
   customers: { person: id, omit: password }
   invoices:
     person: customer
+    omit: []
 `;
 
 const LIMIT = "Sealane does not know what else belongs to this person, so choose the events yourself with --select.";
@@ -195,7 +196,7 @@ describe("sealane audit", () => {
     expect(await audit(0, "detach", "--all")).toBe("detached: public.customers, public.invoices");
 
     await psql("-c", `create table "User" (a text, b int, primary key (a, b)); insert into "User" values ('x,y', 1)`);
-    await writeFile(at("user.yaml"), "tables: { User: {} }");
+    await writeFile(at("user.yaml"), "tables: { User: { omit: [] } }");
     await audit(0, "attach", "--settings", at("user.yaml"));
     const row = ["--table", "User", "--key", "x,y", "--key", "1"];
     expect(await exported(0, row, row)).toContain("is complete: 1 event");

@@ -54,7 +54,10 @@ test("the queries of the manual erase and hold what it says", { timeout: 180_000
     await writeFile(at(name), `\ufeff${query.replaceAll("\n", "\r\n")};`);
   const [dryRun, erase, hold, expire, release] = [...manual.matchAll(/^sealane audit (.*)/gm)].map(([, line]) => line);
   await psql(SHOP);
-  await writeFile(at("audit.yaml"), "tables: { customers, orders, order_lines, letters, users }");
+  await writeFile(
+    at("audit.yaml"),
+    `tables: { ${["customers", "orders", "order_lines", "letters", "users"].map((table) => `${table}: { omit: [] }`).join(", ")} }`,
+  );
   await audit(0, "attach --settings audit.yaml");
   await audit(0, "export --out before.html");
   const then = new Date().toISOString();

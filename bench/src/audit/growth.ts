@@ -1,7 +1,7 @@
 /** What the daily jobs of an audit log cost, beside the same jobs in a log of a tenth the size. */
 import { mkdir, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { type Audit, attach } from "@sealane/audit";
+import { type Audit, attach, type CheckOptions } from "@sealane/audit";
 import { auditApp } from "@sealane/audit/app";
 import { startCluster } from "@sealane/node/testing";
 import pg from "pg";
@@ -16,7 +16,11 @@ const SCHEMA = `
   create table invoices (id int primary key, customer int references customers, cents int, state text, note text);
   create index on customers (address);
   create index on invoices (customer)`;
-const TABLES = { addresses: { person: "id" }, customers: { person: "id" }, invoices: { person: "customer" } };
+const TABLES = {
+  addresses: { person: "id", omit: [] },
+  customers: { person: "id", omit: [] },
+  invoices: { person: "customer", omit: [] },
+};
 /** Each customer of a day makes ten events in four rows. */
 const DAY_CUSTOMERS = 1_000;
 const DAY_EVENTS = 10 * DAY_CUSTOMERS;
@@ -133,7 +137,7 @@ async function doJobs(shop: Shop, round: number): Promise<void> {
   await timed(shop, "erase of one person", ROUND_PERSONS, async () => {
     for (const person of persons) await erase(audit, `${person}`);
   });
-  await timed(shop, "a daily check", 1, () => check(audit));
+  await timed(shop, "a daily check", 1, () => check(audit, { quick: true }));
 }
 
 /** The address goes first, because the erasure of its customer would otherwise be incomplete. */
@@ -143,8 +147,8 @@ async function erase(audit: Audit, id: string): Promise<void> {
   if (erased !== 14 || left.length > 0) throw new Error(`the log has erased ${erased} of 14 events`);
 }
 
-async function check(audit: Audit): Promise<void> {
-  const { findings } = await audit.check();
+async function check(audit: Audit, options?: CheckOptions): Promise<void> {
+  const { findings } = await audit.check(options);
   if (findings.length > 0) throw new Error(`the check has found ${JSON.stringify(findings[0])}`);
 }
 

@@ -22,7 +22,7 @@ const PLAIN_SQL = `
 const CONTESTANTS: Readonly<Record<string, string | Watched>> = {
   "no trigger": "select",
   [PLAIN]: PLAIN_SQL,
-  sealane: {},
+  sealane: { omit: [] },
   "sealane, with person and omit": { person: "bid", omit: ["filler"] },
 };
 const LOG_TABLES = `select oid, oid::regclass::text as table from pg_class
@@ -51,8 +51,7 @@ export async function* benchAudit(isQuick: boolean): AsyncGenerator<Section> {
         pools.push(pool);
         return { name, pool };
       },
-      open: (database, tables, relay = false) =>
-        attach({ database, urls, serviceCertificate, apiKey, tables, relay, onWarning() {} }),
+      open: (database, tables, relay = false) => attach({ database, urls, serviceCertificate, apiKey, tables, relay }),
     };
     try {
       const parts = [await pgbench(bench, isQuick), await omitted(bench, isQuick), await baseline(bench, isQuick)];

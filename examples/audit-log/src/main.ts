@@ -19,7 +19,7 @@ const audit = await attach({
   urls,
   serviceCertificate,
   apiKey,
-  tables: { invoices: { person: "customer" } },
+  tables: { invoices: { person: "customer", omit: [] } },
 });
 try {
   await database.exec(`

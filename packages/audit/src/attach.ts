@@ -1,9 +1,9 @@
 /** Installs an audit log in a PostgreSQL database, and opens it (docs/audit-log.md). */
 import { type Client, connect } from "@sealane/client";
 import { safeText } from "@sealane/wire";
-import { Audit, openLog, TIMEOUT_MS_DEFAULT, warnProcess } from "./audit.js";
+import { Audit, openLog, TIMEOUT_MS_DEFAULT } from "./audit.js";
 import { literal, type Query, queryAlone, queryWithin } from "./database.js";
-import { AuditError, copyError, misuse } from "./errors.js";
+import { AuditError, copyError, misuse, requireOptions } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import { explainRefusal, headOf } from "./log.js";
 import { migrate, versionOf } from "./migrated.js";
@@ -12,11 +12,12 @@ import {
   type AuditSettings,
   type CommonOptions,
   type EmbeddedAuditOptions,
+  OF_SETTINGS,
+  requireAttachOptions,
   requireSettings,
   rolesOf,
   wishesOf,
 } from "./options.js";
-import { isDryRun } from "./removing/removal.js";
 import { declareRestore } from "./restoring/restore.js";
 import { INSTALL } from "./sql/install.js";
 import { SCHEMA_VERSION } from "./sql/tables.js";
@@ -35,11 +36,11 @@ const IS_OWNER = `select pg_has_role(proowner, 'usage') as "isOwner" from pg_pro
  * writer or a relay.
  * @throws {AuditError}, and the errors of the database, or the first time of the service.
  * @example
- * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: {} } });
+ * const audit = await attach({ database, urls, serviceCertificate, apiKey, tables: { invoices: { omit: [] } } });
  */
 export async function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promise<Audit> {
-  requireSettings(wanted);
-  const given = wanted.restored && isDryRun(wanted.restored) ? { ...wanted, install: false, relay: false } : wanted;
+  requireAttachOptions(wanted);
+  const given = wanted.restored?.dryRun === true ? { ...wanted, install: false, relay: false } : wanted;
   const { database, databaseTimeoutMs = TIMEOUT_MS_DEFAULT, relay = true, install = true, restored } = given;
   // A typed client has `call` too.
   const ledger = "ledger" in given ? (given.ledger as Client) : connectTo(given);
@@ -56,9 +57,7 @@ export async function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promi
     );
     if (relay && !mayRelay)
       throw new AuditError("forbidden", 'this role is not among the "relays" of the log. Attach with relay: false');
-    const { onWarning = warnProcess } = given;
     if (install && mayRelay) await mend(log);
-    for (const { advice } of restore?.undone ?? []) onWarning(safeText(`a restore has undone a decision. ${advice}`));
     return new Audit({ name, query, ledger }, options, restore);
   } catch (error) {
     if (!("ledger" in given)) ledger.close();
@@ -66,9 +65,9 @@ export async function attach(wanted: AuditOptions | EmbeddedAuditOptions): Promi
   }
 }
 
-/** `connect` gets all that is no option of the log, and so warns of a mistyped name. */
+/** `connect` gets all that is no option of the log. */
 function connectTo({ apiKey, headers, name, tables, writers, relays, ...others }: AuditOptions): Client {
-  const { database, relay, install, restored, databaseTimeoutMs, onError, onWarning, ...options } = others;
+  const { database, relay, install, restored, databaseTimeoutMs, onError, ...options } = others;
   return connect({
     ...options,
     headers: () => ({ ...headers?.(), ...(apiKey !== undefined && { "x-api-key": apiKey.trim() }) }),
@@ -79,9 +78,10 @@ function connectTo({ apiKey, headers, name, tables, writers, relays, ...others }
  * Returns the SQL that `attach` would run, for a migration tool. It may run again, and in one
  * transaction. That transaction holds writers up until it ends.
  * @example
- * await writeFile("0042_audit.sql", attachSql({ tables: { invoices: {} }, relays: ["shop"] }));
+ * await writeFile("0042_audit.sql", attachSql({ tables: { invoices: { omit: [] } }, relays: ["shop"] }));
  */
 export function attachSql(settings: AuditSettings): string {
+  requireOptions("attachSql", settings, OF_SETTINGS);
   requireSettings(settings);
   const { name, tables = {} } = settings;
   const calls = [

@@ -3,10 +3,10 @@
 import { Proofs } from "@sealane/client";
 import { errorMessage, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
-import { isDate } from "@sealane/wire/internal";
+import { ANY, FLAG } from "@sealane/wire/internal";
 import { ACKNOWLEDGEABLE, type Acknowledgeable, acknowledge, check, type Report } from "./checking/check.js";
 import { type Database, queryAlone, queryWithin } from "./database.js";
-import { AuditError, misuse } from "./errors.js";
+import { AuditError, misuse, requireDate, requireOptions } from "./errors.js";
 import { type HistoryEvent, historyOf } from "./events/history.js";
 import { indexBacklog } from "./events/indexer.js";
 import { type ExportOptions, exportFile, requireExportOptions } from "./exporting/export.js";
@@ -20,13 +20,13 @@ import type { AuditOptions, EmbeddedAuditOptions } from "./options.js";
 import { eraseSelected, type SelectionOptions } from "./removing/erase.js";
 import { type ExpireOptions, type Expiry, expire } from "./removing/expire.js";
 import { type Hold, hold, holdSelected, type ReleaseOptions, release } from "./removing/holding.js";
-import { type DryRun, isDryRun } from "./removing/removal.js";
+import type { DryRun } from "./removing/removal.js";
 import { vacuum } from "./removing/room.js";
 import { requireSelection, type Selection } from "./removing/selection.js";
 import type { Restored } from "./restoring/restore.js";
 import { requireDecided } from "./restoring/undone.js";
 import { SCHEMA_VERSION } from "./sql/tables.js";
-import { type Status, statusOf } from "./tables/status.js";
+import { type Status, statusOf, stillWaiting } from "./tables/status.js";
 import { findTable, type Key, type Subject } from "./tables/subject.js";
 import { mend, settle } from "./tables/upkeep.js";
 
@@ -38,6 +38,8 @@ const UPKEEP_PATIENCE_MS = 1_000;
 /** A statement that reads a whole table may take this many times as long as another. */
 const SLOW_FACTOR = 60;
 const TIMER_MS_MAX = 2 ** 31 - 1;
+const OF_A_NOTE = { who: ANY, data: ANY };
+const OF_A_REMOVAL = { ...OF_A_NOTE, dryRun: FLAG, onReport: ANY };
 
 export interface AuditEvent extends Note {
   readonly what: string;
@@ -51,8 +53,11 @@ export interface CheckOptions {
   readonly lateMs?: number | undefined;
   /** Checks each row, and each event that reached the ledger at this time or later. */
   readonly since?: Date | undefined;
-  /** Checks everything, and believes nothing that an earlier check has left in the database. */
-  readonly full?: boolean | undefined;
+  /**
+   * In a large log, continues from the last check, and reads only what is new and a slice of the
+   * rest. It relies on what that check has left in the database. Default: it checks everything.
+   */
+  readonly quick?: boolean | undefined;
 }
 
 type OpenOptions = AuditOptions | (EmbeddedAuditOptions & { readonly serviceCertificate: string });
@@ -91,7 +96,9 @@ export class Audit {
    * Notes an event of your application.
    * @param database - The client of your transaction, if the event must commit with it.
    */
-  async record({ what, who, person, kind, data = null }: AuditEvent, database?: Database): Promise<void> {
+  async record(event: AuditEvent, database?: Database): Promise<void> {
+    requireOptions("record", event, { ...OF_A_NOTE, what: ANY, person: ANY, kind: ANY });
+    const { what, who, person, kind, data = null } = event;
     if (typeof what !== "string" || what === "") throw misuse(new TypeError('an event needs a text in "what"'));
     const json = writeJson(data);
     if (Buffer.byteLength(json) > ROW_BYTES_MAX)
@@ -121,13 +128,18 @@ export class Audit {
   }
 
   /**
-   * Compares the events with the ledger, and the tables with the events. It blocks no writer. In a
-   * large log it continues from its last run, and `partial` says what it has read.
+   * Compares the events with the ledger, and the tables with the events. It blocks no writer. If
+   * `quick` has left something out, `partial` says what it has read.
    */
-  async check({ lateMs = LATE_MS_DEFAULT, since, full = false }: CheckOptions = {}): Promise<Report> {
-    if (typeof full !== "boolean") throw misuse(new TypeError('"full" must be true or false'));
-    if (full && since !== undefined) throw misuse(new TypeError('give "full" or "since", not both'));
-    return (await check(this.#log, { since, until: await this.#now(), lateMs, full })).report;
+  async check(options: CheckOptions = {}): Promise<Report> {
+    requireOptions("check", options, { lateMs: ANY, since: ANY, quick: FLAG });
+    const { since, quick = false } = options;
+    const lateMs = lateMsOf(options);
+    requireDate("since", since);
+    if (quick && since !== undefined) throw misuse(new TypeError('give "quick" or "since", not both'));
+    await this.baseline();
+    const unsent = quick || this.#relaying !== undefined ? undefined : await stillWaiting(this.#log);
+    return (await check(this.#log, { since, until: await this.#now(), lateMs, full: !quick, unsent })).report;
   }
 
   /**
@@ -140,10 +152,11 @@ export class Audit {
     problems: readonly Acknowledgeable[],
     options: Note & Pick<CheckOptions, "lateMs"> = {},
   ): Promise<number> {
+    requireOptions("acknowledge", options, { ...OF_A_NOTE, lateMs: ANY });
+    const lateMs = lateMsOf(options);
     if (!Array.isArray(problems) || problems.length === 0 || !problems.every((each) => ACKNOWLEDGEABLE.includes(each)))
       throw misuse(new TypeError(`name one or more of these problems: ${ACKNOWLEDGEABLE.join(", ")}`));
     return this.#changing(async () => {
-      const { lateMs = LATE_MS_DEFAULT } = options;
       const checked = await check(this.#log, { until: await this.#now(true), lateMs, full: false });
       const count = await acknowledge(this.#log, checked, problems, options);
       await this.baseline();
@@ -152,16 +165,17 @@ export class Audit {
   }
 
   /**
-   * Yields the events of one row as the database has them. `export` proves them. Before the last
-   * one, `onWarning` hears if the row may have more under another spelling or type of its key.
+   * Yields the events of one row as the database has them. `export` proves them.
+   * @throws {AuditError} `incomplete` after the last one, if the row may have more under another
+   * spelling or type of its key.
    */
   async *history(table: string, key: Key): AsyncGenerator<HistoryEvent, void> {
-    const { onWarning = warnProcess } = this.#options;
-    yield* historyOf(this.#log, await this.#find(table), key, onWarning);
+    yield* historyOf(this.#log, await this.#find(table), key);
   }
 
   /**
    * Yields the text of a report. A period has the events that reached the ledger in it.
+   * @throws {AuditError} `hidden-values`, before it has yielded such a value.
    * @example
    * await writeFile("audit.html", audit.export({ since: new Date("2026-01-01") }));
    * await writeFile("invoice.html", audit.export({ table: "invoices", key: 17 }));
@@ -169,8 +183,7 @@ export class Audit {
   async *export(options: ExportOptions = {}): AsyncGenerator<string, void> {
     requireExportOptions(options);
     const subject = options.table === undefined ? undefined : await this.#find(options.table);
-    const { serviceCertificate, onWarning = warnProcess } = this.#options;
-    yield* exportFile(this.#log, serviceCertificate, await this.#now(), options, subject, onWarning);
+    yield* exportFile(this.#log, this.#options.serviceCertificate, await this.#now(), options, subject);
   }
 
   /**
@@ -196,17 +209,9 @@ export class Audit {
   async erase(subject: Selection | string, options: SelectionOptions | EraseOptions = {}): Promise<number> {
     // The signatures above say which options go with which subject.
     if (typeof subject !== "object" || subject === null) return this.#erasePerson(subject, options as EraseOptions);
-    const { select, values, ...others } = subject;
-    const { who, data, dryRun, onReport, ...unknown } = options;
-    const [stray] = Object.keys({ ...others, ...unknown });
-    if (stray !== undefined)
-      throw misuse(
-        new TypeError(
-          `"${safeText(stray)}" has no meaning there. Call erase({ select, values }, { who, data, dryRun, onReport })`,
-        ),
-      );
+    requireOptions("erase", options as SelectionOptions, OF_A_REMOVAL);
+    requireOptions("the query of erase", subject, { select: ANY, values: ANY });
     const selection = requireSelection(subject);
-    isDryRun(options);
     return this.#deciding(async () => {
       await requireDecided(this.#log);
       await this.#prepareView();
@@ -215,15 +220,13 @@ export class Audit {
   }
 
   async #erasePerson(person: string, options: EraseOptions): Promise<number> {
-    if ("values" in options) throw misuse(new TypeError("give a query as erase({ select, values })"));
+    const answers = ["erase", "keep"];
+    const known = { ...OF_A_REMOVAL, kind: ANY, withoutKind: answers, withoutPerson: answers, keep: ANY };
+    requireOptions("erase", options, known);
     if (typeof person !== "string") throw misuse(new TypeError("name the person as text, as the column shows it"));
-    for (const name of ["withoutKind", "withoutPerson"] as const)
-      if (![undefined, "erase", "keep"].includes(options[name]))
-        throw misuse(new TypeError(`"${name}" must be "erase" or "keep"`));
     const { keep = [] } = options;
     if (!Array.isArray(keep) || !keep.every((why) => KEEPABLE.includes(why)))
       throw misuse(new TypeError(`"keep" must be a list of the reasons ${KEEPABLE.join(", ")}`));
-    isDryRun(options);
     return this.#deciding(async () => {
       await requireDecided(this.#log);
       await this.baseline(); // A migration may have changed whose a row is.
@@ -245,11 +248,11 @@ export class Audit {
    * @throws {AuditError} `stale-hold`, `undone`.
    */
   async expire(options: ExpireOptions, ...more: never[]): Promise<Expiry> {
+    requireOptions("expire", options, { ...OF_A_REMOVAL, before: ANY });
     // `erase` has its `dryRun` in a second argument.
     if (typeof more[0] === "object") throw misuse(new TypeError("give all options in one object. Nothing has expired"));
-    const { before } = options;
-    if (!isDate(before) || Number.isNaN(before.getTime())) throw misuse(new TypeError('"before" must be a Date'));
-    const dryRun = isDryRun(options);
+    const { before = null, dryRun } = options;
+    requireDate("before", before);
     return this.#deciding(async () => {
       await requireDecided(this.#log);
       if (!dryRun) await this.#updateFunctions();
@@ -264,6 +267,8 @@ export class Audit {
    * this hold keeps. `ambiguous` if no event names this person with this kind.
    */
   async hold(name: string, options: Hold = {}): Promise<void> {
+    const subjects = { select: ANY, values: ANY, table: ANY, person: ANY, kind: ANY };
+    requireOptions("hold", options, { ...OF_A_NOTE, ...subjects, onReport: ANY });
     const { select, values, person, kind, table, ...note } = options;
     if (typeof name !== "string" || !/^.{1,200}$/u.test(name))
       throw misuse(new TypeError("a hold needs a name of one short line"));
@@ -291,7 +296,7 @@ export class Audit {
 
   /** Ends a hold, also one that a restore has lost. */
   async release(name: string, options: ReleaseOptions = {}): Promise<void> {
-    isDryRun(options);
+    requireOptions("release", options, OF_A_REMOVAL);
     await this.#deciding(() => release(this.#log, name, options));
   }
 
@@ -300,8 +305,9 @@ export class Audit {
    * @returns The names of the tables.
    */
   async detach(tables?: readonly string[], options: DryRun = {}): Promise<string[]> {
+    requireOptions("detach", options, { dryRun: FLAG });
     const { query } = this.#log;
-    const dryRun = isDryRun(options);
+    const { dryRun } = options;
     const chosen: Pick<Subject, "id" | "table">[] = [];
     for (const subject of await Promise.all(tables?.map((table) => this.#find(table)) ?? [])) {
       if (!subject.isWatched)
@@ -383,11 +389,12 @@ export function openLog(log: Log, options: OpenOptions, signal: AbortSignal): Op
   };
 }
 
-export function warnProcess(text: string): void {
-  process.emitWarning(text, "SealaneAudit");
+function lateMsOf({ lateMs = LATE_MS_DEFAULT }: Pick<CheckOptions, "lateMs">): number {
+  if (typeof lateMs === "number" && lateMs >= 0) return lateMs;
+  throw misuse(new TypeError('"lateMs" must be a number of milliseconds'));
 }
 
 function warn(error: unknown): void {
   const why = safeText(errorMessage(error));
-  warnProcess(`the relay of the audit log has failed, and tries again: ${why}`);
+  process.emitWarning(`the relay of the audit log has failed, and tries again: ${why}`, "SealaneAudit");
 }

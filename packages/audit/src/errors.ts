@@ -1,3 +1,5 @@
+import { checkOptions, isDate, type Known } from "@sealane/wire/internal";
+
 export type AuditErrorCode =
   /**
    * The database is a copy, or is behind its ledger. If it replaces the original, say `restored`.
@@ -19,8 +21,10 @@ export type AuditErrorCode =
   | "stale-hold"
   /** A hold has just begun, or covers events of the person. Nothing was erased. */
   | "held"
-  /** `erase` has taken what it could, and its report names the events that stay. */
+  /** `erase` has left the events that its report names, or `history` may lack some of the row. */
   | "incomplete"
+  /** The report would have values that are omitted, or that it does not show. See `hiddenValues`. */
+  | "hidden-values"
   /** A restore has undone a hold or a setting. Nothing was removed. Decide it again. */
   | "undone"
   /** Neither the database nor the ledger has a hold of that name. */
@@ -48,6 +52,11 @@ export function misuse<E extends TypeError | RangeError>(error: E): E {
   return Object.assign(error, { code: "misuse" });
 }
 
+/** @throws {TypeError} for an option that `call` does not have. */
+export function requireOptions<Options>(call: string, options: Options, known: Known<NoInfer<Options>>): void {
+  checkOptions(call, options, known, (message) => misuse(new TypeError(message)));
+}
+
 export function copyError(log: string): AuditError {
   const what = `this database is a copy of the one with the log "${log}", or it is behind that log, so it must not continue it`;
   const restore = "If it replaces that database, declare a restore with `sealane audit attach --restored`";
@@ -55,4 +64,10 @@ export function copyError(log: string): AuditError {
     "copy",
     `${what}. ${restore}. For a log of its own, drop the schema sealane_audit and choose another name`,
   );
+}
+
+/** @throws {TypeError} unless the option is a valid `Date`, or is left out. */
+export function requireDate(name: string, time: unknown): void {
+  if (time !== undefined && (!isDate(time) || Number.isNaN(time.getTime())))
+    throw misuse(new TypeError(`"${name}" must be a Date`));
 }

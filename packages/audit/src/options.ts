@@ -1,11 +1,22 @@
 /** What `attach` takes. */
 import type { Client, ConnectOptions } from "@sealane/client";
 import { safeText } from "@sealane/wire";
+import { ANY, FLAG } from "@sealane/wire/internal";
 import type { Database } from "./database.js";
-import { misuse } from "./errors.js";
+import { misuse, requireOptions } from "./errors.js";
 import { LOG_NAME, NAME_RULE } from "./limits.js";
 import type { Note } from "./log.js";
 import type { DryRun } from "./removing/removal.js";
+
+export const OF_SETTINGS = { name: ANY, tables: ANY, writers: ANY, relays: ANY };
+const OF_A_LOG = {
+  ...OF_SETTINGS,
+  ...{ database: ANY, relay: FLAG, install: FLAG, restored: ANY, databaseTimeoutMs: ANY, onError: ANY },
+};
+const OF_CONNECT = {
+  ...{ urls: ANY, clientCertificate: ANY, attested: ANY, headers: ANY },
+  ...{ timeoutMs: ANY, attemptTimeoutMs: ANY, fetch: ANY },
+};
 
 export interface Watched {
   /**
@@ -20,9 +31,15 @@ export interface Watched {
    * @deprecated Only the erasure and the hold of a person need it. Select the events with a query.
    */
   readonly kind?: string;
-  /** Columns that the log must not have, such as the hash of a password. They stay omitted. */
+  /**
+   * Columns that the log must not have, such as the hash of a password. They stay omitted. A table
+   * that is new to the log needs this list, which may be empty.
+   */
   readonly omit?: readonly string[];
-  /** Omitted columns that the log shall have from now on. */
+  /**
+   * Columns that the log shall have from now on: omitted ones, and those that were added after the
+   * table was attached. It may name a column before the migration that adds it.
+   */
   readonly reveal?: readonly string[];
 }
 
@@ -42,7 +59,7 @@ export interface AuditSettings {
   readonly relays?: readonly string[];
 }
 
-export interface AuditOptions extends CommonOptions, Omit<ConnectOptions, "serviceCertificate"> {
+export interface AuditOptions extends CommonOptions, Pick<ConnectOptions, keyof typeof OF_CONNECT> {
   /** In PEM. */
   readonly serviceCertificate: string;
   /** The key of a user of the service, who has the role `recorder`. */
@@ -75,11 +92,17 @@ export interface CommonOptions extends AuditSettings {
   readonly databaseTimeoutMs?: number;
   /** Gets each failure of the relay, which then tries again. Default: a warning of the process. */
   readonly onError?: (error: unknown) => void;
-  /**
-   * Hears of each undone decision, of a history that may lack events, and of a file that has values
-   * which it does not list. Default: a warning of the process.
-   */
-  readonly onWarning?: (text: string) => void;
+}
+
+/** @throws {TypeError} */
+export function requireAttachOptions(options: AuditOptions | EmbeddedAuditOptions): void {
+  if ("ledger" in options) requireOptions("attach with a ledger", options, { ...OF_A_LOG, ledger: ANY });
+  else requireOptions("attach", options, { ...OF_A_LOG, ...OF_CONNECT, serviceCertificate: ANY, apiKey: ANY });
+  const { restored, databaseTimeoutMs: timeoutMs = 1 } = options;
+  if (restored !== undefined) requireOptions('"restored"', restored, { who: ANY, data: ANY, dryRun: FLAG });
+  requireSettings(options);
+  if (!(typeof timeoutMs === "number" && timeoutMs > 0))
+    throw misuse(new TypeError('"databaseTimeoutMs" must be a number above 0'));
 }
 
 /** @throws {TypeError} */
@@ -90,12 +113,17 @@ export function requireSettings({ name, tables = {}, writers = [], relays = [] }
   if (name !== undefined && !(isText(name) && LOG_NAME.test(name))) throw misuse(new TypeError(NAME_RULE));
   if (!isList(writers) || !isList(relays)) throw misuse(new TypeError('"writers" and "relays" are lists of roles'));
   for (const [table, watched] of Object.entries(tables)) {
-    const isObject = typeof watched === "object" && watched !== null && !Array.isArray(watched);
-    const { person, kind, omit = [], reveal = [], ...others } = isObject ? watched : { omit: undefined, unknown: true };
+    requireOptions(`the table "${safeText(table)}"`, watched ?? null, {
+      person: ANY,
+      kind: ANY,
+      omit: ANY,
+      reveal: ANY,
+    });
+    const { person, kind, omit = [], reveal = [] } = watched;
     const hasNames =
       (person === undefined || person === null || person === "" || isText(person)) &&
       (kind === undefined || isText(kind));
-    if (!hasNames || !isList(omit) || !isList(reveal) || Object.keys(others).length > 0) {
+    if (!hasNames || !isList(omit) || !isList(reveal)) {
       const form = "{ person?: column, kind?: text, omit?: [columns], reveal?: [columns] }";
       throw misuse(new TypeError(`the table "${safeText(table)}" takes ${form}`));
     }

@@ -204,10 +204,9 @@ describe.concurrent("a stranger's row without a person", () => {
 });
 
 test("the erasure of a person refuses mistaken options, and `attach` asks for no kind", async () => {
-  const warnings: string[] = [];
   const shop = await server.newDatabase("create table visits (guest text)");
-  const audit = await shop.open({ tables: { visits: { person: "guest" } }, onWarning: (text) => warnings.push(text) });
-  expect([(await audit.status()).tables[0].kindBy, warnings]).toEqual(["guess", []]);
+  const audit = await shop.open({ tables: { visits: { person: "guest" } } });
+  expect((await audit.status()).tables[0].kindBy).toBe("guess");
   for (const options of [{ dryrun: true }, { withoutPerson: "yes" }, { keep: "disputed" }, { keep: ["indirect"] }])
     await expect(audit.erase("1", options)).rejects.toThrow(TypeError);
 });

@@ -62,9 +62,8 @@ describe.concurrent("the key of a row", () => {
       create domain price as numeric(8,2); create type mood as enum ('glad');
       create collation blind (provider = icu, locale = 'und-u-ks-level2', deterministic = false);
       ${cases.map(([type, old], n) => `create table t${n} (v numeric, id ${type} primary key); insert into t${n} values (1, '${old}')`).join(";")}`);
-    const warnings = [];
     const tables = Object.fromEntries(cases.map((_, n) => [`t${n}`, {}]));
-    const audit = await open({ tables, onWarning: (text) => warnings.push(text) });
+    const audit = await open({ tables });
     await audit.baseline();
     for (const [n, [, , key, , type]] of cases.entries())
       await app.query(`delete from t${n}; ${type ? `alter table t${n} alter id type ${type};` : ""}
@@ -73,9 +72,12 @@ describe.concurrent("the key of a row", () => {
     const questions = cases.map(([, , key], n) => ({ table: `t${n}`, key }));
     const verdicts = await judged(await filesOf(audit, [...questions, { table: "t3", at: "now" }]));
     for (const [n, [type, , key, result]] of cases.entries()) {
-      for await (const _ of audit.history(`t${n}`, key));
-      const found = [type, verdicts[n].result, verdicts[n].facts.events.count, warnings.splice(0).length];
-      expect(found).toEqual(result === "proven" ? [type, result, 3, 0] : [type, result, 1, 1]);
+      const doubt = await Array.fromAsync(audit.history(`t${n}`, key)).then(
+        () => undefined,
+        ({ code }) => code,
+      );
+      const found = [type, verdicts[n].result, verdicts[n].facts.events.count, doubt];
+      expect(found).toEqual(result === "proven" ? [type, result, 3, undefined] : [type, result, 1, "incomplete"]);
     }
     expect(verdicts.at(-1).result).toBe("proven");
   });

@@ -91,14 +91,24 @@ test("attaching again changes nothing, and mistakes are refused", async () => {
     [{ tables: { nothing: {} } }, '"nothing" does not exist'],
     [{ tables: { invoices: { person: "costumer" } } }, 'no column "costumer"'],
     [{ tables: { invoices: { omit: ["pim"] } } }, 'no column "pim"'],
-    [{ tables: { invoices: { persons: "customer" } } }, "takes { person"],
-    [{ tables: ["invoices"] }, "takes { person"],
-    [{ tables: { "sealane_audit.events": {} } }, "cannot watch itself"],
-    [{ tables: { seen: {} } }, "not an ordinary table"],
+    [{ tables: { invoices: { persons: "customer" } } }, 'has no option "persons"'],
+    [{ tables: ["invoices"] }, "as a plain object"],
+    [{ tables: { "sealane_audit.events": { omit: [] } } }, "cannot watch itself"],
+    [{ tables: { seen: { omit: [] } } }, "not an ordinary table"],
+    [{ relais: false }, 'has no option "relais"'],
+    [{ restored: { dryrun: true } }, 'has no option "dryrun"'],
+    [{ databaseTimeoutMs: 0 }, '"databaseTimeoutMs"'],
     [{ name: "a b" }, '"name"'],
     [{ name: "other" }, 'has the log "postgres"'],
   ];
   for (const [wrong, message] of refusals) await expect(attach({ ...options, ...wrong })).rejects.toThrow(message);
+});
+
+test("an option that cannot work does not widen an export or narrow a check", async () => {
+  const wrong = [{ from: new Date() }, { table: undefined }, { table: "invoices", key: undefined }, { since: "2025" }];
+  for (const each of wrong) await expect(fileOf(audit, each)).rejects.toThrow(TypeError);
+  for (const each of [{ full: false }, { lateMs: Number.NaN }, { quick: true, since: new Date() }])
+    await expect(audit.check(each)).rejects.toThrow(TypeError);
 });
 
 test("a program starts although the ledger refuses it, and hears of that", async () => {
@@ -234,9 +244,14 @@ test("an embedded ledger serves the log and a follower", { timeout: 60_000 }, as
 test("a virtual column cannot be the person, because no trigger can read it", async () => {
   await database.exec(`drop schema sealane_audit cascade;
     create table guests (id int primary key, own text generated always as ('a:' || id::text) virtual)`);
-  const given = { ...options, name: "guests", relay: false, tables: { guests: { person: "own", kind: "guest" } } };
+  const given = {
+    ...options,
+    name: "guests",
+    relay: false,
+    tables: { guests: { person: "own", kind: "guest", omit: [] } },
+  };
   await expect(attach(given)).rejects.toThrow("virtual column");
-  const own = await attach({ ...given, tables: { guests: {} } });
+  const own = await attach({ ...given, tables: { guests: { omit: [] } } });
   onTestFinished(() => own.close());
   // Release 0.4.0 accepted these settings.
   await database.exec(`set search_path = sealane_audit;

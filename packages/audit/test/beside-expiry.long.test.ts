@@ -87,8 +87,7 @@ test.concurrent("a restore erases a current row again, although its event has re
 test.concurrent.for(["", "update orders set note = 'another'"])(
   "erase is not complete beside rows whose link has expired (%s)",
   async (sql) => {
-    const warnings = [];
-    const { audit, app, expireAll } = await newShop({ onWarning: (text) => warnings.push(text) });
+    const { audit, app, expireAll } = await newShop();
     async function left(answer = {}) {
       const reports = [];
       await audit.erase("1", { ...answer, dryRun: true, onReport: (report) => reports.push(report) });
@@ -104,7 +103,8 @@ test.concurrent.for(["", "update orders set note = 'another'"])(
     // The second call finds no event of the person, and must not succeed either.
     for (const answer of [{ withoutPerson: "erase" }, {}])
       await expect(audit.erase("1", answer)).rejects.toThrow(/public.orders: .* may have cut their link/);
-    await exported(audit, { table: "orders", key: 21 });
-    expect(warnings).toEqual([expect.stringContaining("values of an earlier version")]);
+    const row = { table: "orders", key: 21 };
+    await expect(exported(audit, row)).rejects.toMatchObject({ code: "hidden-values" });
+    expect((await exported(audit, { ...row, hiddenValues: true })).facts.events.row).toBe('{"id":21}');
   },
 );

@@ -76,6 +76,15 @@ describe.concurrent("a check of a large log", () => {
     expect(await next()).toMatchObject({ problems: 0, partial: {} });
   });
 
+  test("is made only on request", async ({ onTestFinished }) => {
+    const { owner, audit, write } = await checkedOnce(onTestFinished);
+    for (let batch = 0; batch < 22; batch++) await write("insert into orders (n) select generate_series(1, 1000)");
+    await audit.check();
+    await owner.query("update sealane_audit.events set who = 'eve' where id = 22000");
+    expect(await audit.check({ quick: true })).toMatchObject({ problems: 0, partial: {} });
+    expect((await audit.check()).findings).toMatchObject([{ problem: "changed" }]);
+  });
+
   test("reads everything on request, and whenever its bookmark does not apply", async ({ onTestFinished }) => {
     const { owner, write, next } = await checkedOnce(onTestFinished);
     const isFull = async (scope?: object) => (await next(scope)).partial === undefined;

@@ -288,7 +288,7 @@ class Life {
       JSON.parse(data),
     ]);
     expect(new Set(dump.match(/<\d (first|note \d+)>/g))).toEqual(new Set(left.filter(Boolean)));
-    const report = await this.server.checked(this.audit, { full: true });
+    const report = await this.server.checked(this.audit);
     expect([report.findings, report.uncompared]).toEqual([[], undefined]);
     expect((await this.server.exported(this.audit)).facts.events).toMatchObject({ missing: 0, erased: report.erased });
   }

@@ -64,7 +64,7 @@ describe("expiry", () => {
     expect(years[9].used).toBeLessThan(1.3 * years[3].used);
     expect(growthOf("events")).toBeLessThan(20);
     expect(growthOf("bytes")).toBeLessThan(150);
-    expect(await checked(audit, { full: true })).toMatchObject({ problems: 0 });
+    expect(await checked(audit)).toMatchObject({ problems: 0 });
   }, 600_000);
 
   test("it finds more events than one statement takes, and so does history without the index", async () => {

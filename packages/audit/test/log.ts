@@ -2,13 +2,18 @@
 import { webCrypto } from "@sealane/ledger/receipt";
 import { AuditFileCheck, type AuditRow, readAuditFile } from "@sealane/receipt/audit";
 import { fromUtf8, utf8 } from "@sealane/wire";
-import type { Audit } from "../src/index.js";
+import type { Audit, Watched } from "../src/index.js";
 
 export const apiKey = "the key of the relay";
 export const users = {
   relay: { apiKey, roles: ["recorder"] },
   auditor: { apiKey: "the key of the auditor", roles: ["auditor"] },
 };
+
+/** A table logs all its columns, unless a test says otherwise. */
+export function decided(tables: Readonly<Record<string, Watched>>): Record<string, Watched> {
+  return Object.fromEntries(Object.entries(tables).map(([table, watched]) => [table, { omit: [], ...watched }]));
+}
 
 export async function fileOf(audit: Audit, period?: Parameters<Audit["export"]>[0]): Promise<string> {
   let html = "";

@@ -7,7 +7,6 @@ import { expectExactIndex, listOf } from "./terms.js";
 
 const { newDatabase, checked, exported, restored, dumpOf } = useServer(true);
 const tables = { invoices: { person: "id" }, notes: { person: null } };
-const FULL = { full: true };
 
 /** Its steps are small, so that some hundred events need several, and get a summary. */
 async function newShop() {
@@ -48,7 +47,7 @@ test.concurrent("each reader sees the same events after each step of packing, al
   await interrupt(before, "summary_parts", "new.n = 2");
   const relay = await shop.open({}, "clerk");
   const seen = async () => ({
-    checked: await checked(relay, FULL).then(({ problems, expired }) => ({ problems, expired })),
+    checked: await checked(relay).then(({ problems, expired }) => ({ problems, expired })),
     rows: await all("select e::text from numbered(1, 1000) as n, event_with(n.id) as e order by n.number"),
     history: await listOf(relay.history("invoices", 1)),
     versions: await all("select versions(id, 200) from tables order by 1"),
@@ -74,7 +73,7 @@ test.concurrent("each reader sees the same events after each step of packing, al
   const copy = await (await restored(await dumpOf(shop.name))).open({ tables, restored: {} });
   expect(copy.restored).toEqual({ lost: 0, erasedAgain: 0 });
   await copy.acknowledge(["gap"]);
-  expect(await checked(copy, FULL)).toMatchObject(unpacked.checked);
+  expect(await checked(copy)).toMatchObject(unpacked.checked);
 });
 
 test.concurrent("check notices a packed event that is changed, deleted, added or stored twice", async () => {
@@ -93,10 +92,10 @@ test.concurrent("check notices a packed event that is changed, deleted, added or
     ["insert into events (id) overriding system value values (100)", "changed"],
   ]) {
     await owner.query(sql);
-    expect((await audit.check(FULL)).findings[0], sql).toMatchObject({ problem });
+    expect((await audit.check()).findings[0], sql).toMatchObject({ problem });
     await owner.query("delete from packs; insert into packs table saved; delete from events where id = 100");
   }
-  expect((await audit.check(FULL)).findings).toEqual([]);
+  expect((await audit.check()).findings).toEqual([]);
 
   // A ledger that was restored from a backup has only the first 100 events.
   const later = await all("select id from numbered(101, 1000) order by id");
@@ -152,6 +151,6 @@ test.concurrent("an expiry that continues from a summary keeps the rows that a w
     expect(await all("select last from summaries")).toEqual([last, last]);
     [before, [last]] = [await now(), await all("select numbered from state")];
   }
-  expect((await checked(audit, FULL)).findings).toEqual([]);
+  expect((await checked(audit)).findings).toEqual([]);
   expect(await exported(audit, { table: "invoices", at: "now" })).toMatchObject({ isWhole: true });
 });

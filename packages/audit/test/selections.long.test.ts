@@ -110,7 +110,7 @@ describe.concurrent("an erasure", () => {
     expect(await has("secret")).toBe(2400);
     await owner.query("alter table sealane_audit.events drop constraint stop");
     expect(await audit.erase(BY_AUTHOR)).toBe(2400);
-    expect(await checked(audit, { full: true })).toMatchObject({ findings: [], erased: 2400 });
+    expect(await checked(audit)).toMatchObject({ findings: [], erased: 2400 });
   });
 
   test("leaves no text in a dump, spoils no file, and is repeated after a restore", async () => {

@@ -10,7 +10,7 @@ import pg from "pg";
 import { afterAll, beforeAll, onTestFinished } from "vitest";
 import { auditApp } from "../src/app.js";
 import { type Audit, type AuditOptions, attach } from "../src/index.js";
-import { apiKey, fileOf, readFile, users } from "./log.js";
+import { apiKey, decided, fileOf, readFile, users } from "./log.js";
 import { POSTGRES, type Running, startPostgres } from "./processes.js";
 
 /**
@@ -72,8 +72,8 @@ export function useServer(isConcurrent = false) {
         serviceCertificate,
         apiKey,
         relay: false,
-        onWarning() {},
         ...options,
+        ...(options.tables && { tables: decided(options.tables) }),
       });
       closing.push(() => audit.close());
       return audit;

@@ -18,7 +18,7 @@ export interface AuditMonitorOptions {
   readonly onError: (error: unknown) => void;
 }
 
-const STATES = ["watched", "baseline", "gap", "unwatched"];
+const STATES = ["watched", "baseline", "gap", "unwatched", "undecided"];
 
 /** @throws the error of the system if the port cannot be opened, as a rejection. */
 export async function startAuditMonitor(options: AuditMonitorOptions): Promise<{ readonly url: string; stop(): void }> {

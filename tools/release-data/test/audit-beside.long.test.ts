@@ -210,7 +210,7 @@ test.concurrent("a query finds and erases the events of release 0.3.0", async ()
   ]);
   expect(await audit.erase(selection)).toBe(4);
   expect(await evidenceIn(shop)).toBe(0);
-  expect(await checked(audit, { full: true })).toMatchObject({ findings: [], erased: 4 });
+  expect(await checked(audit)).toMatchObject({ findings: [], erased: 4 });
 });
 
 test("the owner of a table can name its trigger's function after `attach` on a log of 0.5.0", async () => {
@@ -223,3 +223,30 @@ test("the owner of a table can name its trigger's function after `attach` on a l
   await expect(shop.app.query("table sealane_audit.events")).rejects.toMatchObject({ code: "42501" });
   expect((await checked(audit)).findings).toEqual([]);
 });
+
+test.concurrent.each(["owner", "app"])(
+  "a log that %s has made with 0.6.0 keeps its columns, and that program gets no new one",
+  async (installer) => {
+    const shop = await newDatabase("create table users (id int primary key, name text, password text)");
+    const old = await attachOf("0.6.0", await shop.session(installer), { tables: { users: { omit: ["password"] } } });
+    await old.baseline();
+    await shop.app.query("alter table users add city text; insert into users values (1, 'ada', 'secret', 'Paris')");
+    await old.baseline();
+    expect(await (await shop.open({ install: false })).status()).toMatchObject({ isOutdated: true });
+
+    const audit = await shop.open({}, installer);
+    await shop.app.query("alter table users add totp text; update users set totp = 'secret', city = 'Rome'");
+    // Only the earlier program relays and exports.
+    const { changes, data, isWhole } = await exported(old);
+    expect([isWhole, data.includes("secret")]).toEqual([true, false]);
+    expect(changes.map(({ after, data }) => [after, data])).toEqual([
+      [{ id: 1, name: "ada", city: "Paris" }, undefined],
+      [{ id: 1, name: "ada", city: "Rome" }, { changed: ["totp"] }],
+    ]);
+    expect([(await old.check()).findings, (await checked(audit)).findings]).toEqual([[], []]);
+    expect(await audit.status()).toMatchObject({
+      isOutdated: false,
+      tables: [{ logged: ["id", "name", "city"], omit: ["password"], undecided: ["totp"] }],
+    });
+  },
+);

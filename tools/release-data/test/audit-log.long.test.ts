@@ -6,6 +6,7 @@ import { type Audit, attach } from "@sealane/audit";
 import { auditApp } from "@sealane/audit/app";
 import { startNode } from "@sealane/node";
 import { startCluster } from "@sealane/node/testing";
+import { errorCode } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { verifyInPython } from "../../../packages/verify/test/python.js";
 import { SHOP } from "../src/make-audit-log.js";
@@ -138,10 +139,9 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   await database.exec(`insert into north.customers values (17); insert into south.customers values (17);
     insert into notes values (17); insert into orders values (1, 17)`);
   await old.hold("case-12", { person: "17", kind: "customers" });
-  const warnings: string[] = [];
   async function opened(role: string, more = {}): Promise<Audit> {
     await database.exec(`set role ${role}`);
-    const audit = await attach({ ...options, ...more, onWarning: (text) => warnings.push(text) });
+    const audit = await attach({ ...options, ...more });
     onTestFinished(() => audit.close());
     return audit;
   }
@@ -152,7 +152,6 @@ test("a running log of 0.4.0 is migrated without a gap, and its guesses decide n
   expect(await relay.status()).toMatchObject({ waiting: 0 });
   await expect((await opened("postgres", { install: false })).erase("17")).rejects.toMatchObject({ code: "no-log" });
   const audit = await opened("postgres", { tables });
-  expect(warnings).toEqual([]);
   const leaks = "select from sealane_audit.tables join pg_proc on strpos(prosrc, settings->>'secret') > 0";
   expect((await database.query(leaks)).rows).toEqual([]);
   await database.exec("set role shop");
@@ -240,8 +239,7 @@ test("the file of a row says what 0.4.0 has not recorded about its key", async (
   await old.flush();
   await old.close();
 
-  const warnings: string[] = [];
-  const audit = await attach({ ...options, onWarning: (text) => warnings.push(text) });
+  const audit = await attach(options);
   onTestFinished(() => audit.close());
   await audit.flush();
   const { dir } = await dataOf("0.4.0");
@@ -255,6 +253,8 @@ test("the file of a row says what 0.4.0 has not recorded about its key", async (
   const verdicts = await Promise.all(words.map((each) => todayIn(dir).verdict("verify", ...each)));
   expect(verdicts.flatMap(({ lines }) => lines)).toMatchObject(expected);
   expect(verifyInPython(words, dir)).toMatchObject(expected);
-  for (const [table] of cases) for await (const _ of audit.history(table, 1));
-  expect(warnings).toEqual([expect.stringContaining("retyped"), expect.stringContaining("spelled")]);
+  for (const [table, , , result] of cases) {
+    const doubt = await Array.fromAsync(audit.history(table, 1)).then(() => undefined, errorCode);
+    expect(doubt, table).toBe(result === "limited" ? "incomplete" : undefined);
+  }
 });

@@ -7,7 +7,7 @@ import { programsOf } from "./support.js";
 
 const { server, newDatabase, dumpOf, checked, exported } = useServer();
 
-test.each(["0.4.0", "0.5.0"])(
+test.each(["0.4.0", "0.5.0", "0.6.0"])(
   "a migration from %s blocks no writer, waits for none, and keeps backups",
   async (release) => {
     const { library } = await programsOf(release);

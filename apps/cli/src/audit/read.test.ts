@@ -13,6 +13,6 @@ test("a check says how much it has read", () => {
     "0 problems in the part that was checked",
     "checked now: 40 of 900 events in the ledger, 10 new, 2 erased",
     "not compared whole: public.a",
-    "The database says that the rest was checked at 2026-01-02T00:00:00.000Z or later. --full checks everything.",
+    "The database says that the rest was checked at 2026-01-02T00:00:00.000Z or later.",
   ]);
 });

@@ -37,11 +37,15 @@ export async function printStatus(io: Io, flags: AuditFlags): Promise<void> {
 }
 
 export function statusLines({ log, recorded, waiting, oldest, isGuarded, tables, holds }: Status): string[] {
-  const tableLines = tables.map(({ table, state, omit, person, kind, kindBy }) => {
+  const tableLines = tables.map(({ table, state, logged, omit, undecided, omitsKey, person, kind, kindBy }) => {
     // A guessed kind matters only to `erase PERSON`, which says what to set.
     const ofKind = kindBy === "guess" ? "" : ` of the kind ${nameText(kind ?? "")}`;
     const ofPerson = person === null ? [] : [`person ${nameText(person)}${ofKind}`];
-    return `  ${table}: ${[state, ...ofPerson, ...(omit.length > 0 ? [`omits ${omit.map(nameText).join(" ")}`] : [])].join(", ")}`;
+    const columns = Object.entries({ logs: logged, omits: omit, "needs a decision on": undecided }).flatMap(
+      ([what, names]) => (names.length > 0 ? [`${what} ${names.map(nameText).join(" ")}`] : []),
+    );
+    const ofKey = omitsKey ? ["no history of single rows without its key"] : [];
+    return `  ${table}: ${[state, ...ofPerson, ...columns, ...ofKey].join(", ")}`;
   });
   return [
     `log:      ${log}`,
@@ -55,24 +59,29 @@ export function statusLines({ log, recorded, waiting, oldest, isGuarded, tables,
 }
 
 /** @throws {CliError} with the first thing that needs a person. */
-export function requireWell({ problem, oldest, oldestAgeMs, tables }: Status): void {
+export function requireWell({ problem, oldest, oldestAgeMs, isOutdated, tables }: Status): void {
   if (problem !== undefined) throw new CliError(`no event can reach the ledger: ${problem}`);
   for (const { table, state } of tables) if (state in ADVICE) throw new CliError(`${table} ${ADVICE[state]}`);
+  const open = tables.find(({ undecided }) => undecided.length > 0);
+  if (open !== undefined) {
+    const what = `${open.table} has new columns whose values are not logged: ${open.undecided.map(nameText).join(", ")}`;
+    throw new CliError(`${what}. Add each to "omit" or "reveal" in the settings, and run \`sealane audit attach\``);
+  }
+  if (isOutdated)
+    throw new CliError("this log is of an earlier release, and logs each new column. Run `sealane audit attach`");
   if (oldestAgeMs > BACKLOG_MS_MAX)
     throw new CliError(`events have waited since ${oldest}. Start \`sealane audit run\``);
 }
 
 export async function printCheck(
   io: Io,
-  flags: AuditFlags & { readonly from?: Date; readonly late?: number; readonly full?: boolean },
+  flags: AuditFlags & { readonly from?: Date; readonly late?: number; readonly quick?: boolean },
 ): Promise<void> {
-  const { from: since, late: lateMs, full } = flags;
-  if (full === true && since !== undefined) throw usageError("give --full or --from, not both");
-  const { report, status } = await withAudit(io, flags, async (audit) => ({
-    report: await audit.check({ since, lateMs, full }),
-    status: await audit.status(),
+  const { from: since, late: lateMs, quick } = flags;
+  const { report, waiting } = await withAudit(io, flags, async (audit) => ({
+    report: await audit.check({ since, lateMs, quick }),
+    waiting: quick === true ? (await audit.status()).waiting : 0,
   }));
-  const { waiting } = status;
   const { problems } = report;
   const lines = checkLines(report, since);
   if (waiting > 0) lines.push(`not checked: ${counted(waiting, "event")} that no relay has sent to the ledger yet`);
@@ -100,7 +109,7 @@ export function checkLines(report: Report, since?: Date): string[] {
           headline,
           `checked now: ${[`${partial.events.toLocaleString("en-US")} of ${all}`, `${partial.newEvents} new`, ...counts].join(", ")}`,
           ...(partial.tables.length > 0 ? [`not compared whole: ${partial.tables.join(", ")}`] : []),
-          `The database says that the rest was checked at ${partial.restCheckedSince} or later. --full checks everything.`,
+          `The database says that the rest was checked at ${partial.restCheckedSince} or later.`,
         ];
   return [
     ...findings.map((finding) => `${finding.problem}: ${findingText(finding)}`),
@@ -157,11 +166,7 @@ export async function printHistory(io: Io, table: string, key: readonly string[]
     }
     if (!hasRow) throw new CliError("the log has no event of this row. Check the key");
   }
-  await withAudit(io, flags, print, warningTo(io));
-}
-
-function warningTo(io: Io): { onWarning(text: string): void } {
-  return { onWarning: (text) => io.warnLine(visibleText(`sealane: ${text}.`)) };
+  await withAudit(io, flags, print);
 }
 
 interface ExportFlags extends AuditFlags {
@@ -172,11 +177,12 @@ interface ExportFlags extends AuditFlags {
   readonly key?: readonly string[];
   readonly at?: Date | "now";
   readonly force?: boolean;
+  readonly hiddenValues?: boolean;
 }
 
 /** @throws {CliError} also if the file is written, but does not show that it is complete. */
 export async function exportLog(io: Io, flags: ExportFlags, command: Command): Promise<void> {
-  const { out, force = false, from: since, to, table, key, serviceCert } = flags;
+  const { out, force = false, from: since, to, table, key, hiddenValues, serviceCert } = flags;
   const { record, witnesses } = recordFlagsOf(command, io);
   if (table === undefined && (key ?? flags.at) !== undefined) throw usageError("--key and --at need --table");
   if (flags.at !== undefined && (key ?? since ?? to) !== undefined) throw usageError("--at goes only with --table");
@@ -192,9 +198,12 @@ export async function exportLog(io: Io, flags: ExportFlags, command: Command): P
   const write = async (audit: Audit) => {
     await audit.baseline();
     await audit.flush();
-    return writeVerifiedFile(plain, audit.export({ since, until, table, key, at, record }), { serviceCert });
+    const subject = { ...(table !== undefined && { table }), ...(key !== undefined && { key }) };
+    return writeVerifiedFile(plain, audit.export({ since, until, ...subject, at, record, hiddenValues }), {
+      serviceCert,
+    });
   };
-  const alone = await withAudit(io, flags, write, warningTo(io));
+  const alone = await withAudit(io, flags, write);
   const verdict = stamping === undefined ? alone : await witnessFile(io, plain, { out, force }, stamping);
   const { result, level } = verdict;
   const json = JSON.stringify({ ok: result === "proven", level, ...factsJson(verdict), out });

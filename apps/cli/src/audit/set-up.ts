@@ -1,6 +1,6 @@
 /** `sealane audit attach`, `run` and `detach`. */
 
-import { type Audit, attachSql, type Restored, type Status } from "@sealane/audit";
+import { type Audit, attachSql, type Restored } from "@sealane/audit";
 import { startAuditMonitor } from "@sealane/monitor";
 import { visibleText } from "@sealane/verify/parts";
 import { CliError, usageError } from "../cli-error.js";
@@ -37,18 +37,13 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
     throw usageError("--settings is missing. It names the tables to watch");
   const flags = { ...given, serviceCert };
   const restored = flags.restored === true ? noteOf(flags) : undefined;
-  const warnings: string[] = [];
-  const onWarning = (text: string): void => void warnings.push(text);
   if (flags.dryRun === true) {
     const trial = await withAudit(io, flags, async (audit) => audit.restored, {
       restored: { dryRun: true },
-      onWarning,
     });
     const json = JSON.stringify({ dryRun: true, restored: trial });
     return void (await io.printLine(flags.json === true ? json : restoreLines(trial, true).join("\n")));
   }
-  // Without a log, or in a restored copy, the next step says what is to say.
-  const before = await withAudit(io, flags, (audit) => audit.status()).catch(() => undefined);
   async function work(audit: Audit): Promise<void> {
     let current = "";
     await audit.baseline((table) => {
@@ -59,17 +54,13 @@ export async function attachLog(io: Io, { serviceCert, ...given }: AttachFlags):
     const [status, restore] = [await audit.status(), audit.restored];
     const lines = [...statusLines(status), ...restoreLines(restore, false)];
     await io.printLine(flags.json === true ? JSON.stringify({ ...status, restored: restore }) : lines.join("\n"));
-    // The lines above have each undone decision.
-    const others = warnings.filter((text) => !restore?.undone?.some(({ advice }) => text.endsWith(advice)));
-    for (const warning of [...others, ...omissionWarnings(before, status)])
-      io.warnLine(`sealane: ${visibleText(warning)}.`);
     if (restore?.undone !== undefined)
       throw new CliError("the restore has undone decisions. `erase` and `expire` refuse until you decide them again");
     requireWell(status);
     if (flags.json !== true)
       await io.printLine("Keep `sealane audit run` running, so that new events reach the ledger.");
   }
-  await withAudit(io, flags, work, { ...settings, install: true, restored, onWarning });
+  await withAudit(io, flags, work, { ...settings, install: true, restored });
 }
 
 function restoreLines(restore: Restored | undefined, isTrial: boolean): string[] {
@@ -88,19 +79,6 @@ function restoreLines(restore: Restored | undefined, isTrial: boolean): string[]
       : []),
     ...undone.map(({ advice }) => visibleText(`undone:   ${advice}.`)),
   ];
-}
-
-export function omissionWarnings(before: Status | undefined, { tables }: Status): string[] {
-  return tables.flatMap(({ table, omit, omitsKey, person }) => {
-    const late = omit.filter((column) =>
-      before?.tables.some((old) => old.table === table && !old.omit.includes(column)),
-    );
-    const kept = `earlier events of ${table} keep the values of ${late.join(", ")}, and so does each report with such an event or its row`;
-    const keyless = `the primary key of ${table} is omitted, so the log has no history of single rows`;
-    const named = `each event of ${table} has the value of ${person} as its person, although that column is omitted`;
-    const isNamed = person !== null && omit.includes(person);
-    return [...(late.length > 0 ? [kept] : []), ...(omitsKey ? [keyless] : []), ...(isNamed ? [named] : [])];
-  });
 }
 
 export function runRelay(io: Io, flags: AuditFlags & { readonly monitor?: ListenAddress }): Promise<void> {

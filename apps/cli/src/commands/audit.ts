@@ -37,7 +37,7 @@ export function addAudit(program: Command, io: Io): void {
     "attach",
     "install the log, and watch tables",
     "Install the log, watch the tables of the settings, and record the rows that they have. Run it as an administrator, and again after " +
-      "you change the settings. It blocks writers for a tenth of a second at a time, and gives up after half a minute.",
+      'you change the settings. Each new table needs "omit", which may be empty. It blocks writers for a tenth of a second at a time, and gives up after half a minute.',
     "--settings audit.yaml ",
   )
     .option("--settings <file>", "the tables, the roles and the name of the log, in YAML")
@@ -59,19 +59,25 @@ export function addAudit(program: Command, io: Io): void {
   add(
     "status",
     "show the backlog and the watched tables",
-    "Show what waits for the ledger, and how each table is watched. The exit code is 1 if something needs you. It compares no row.",
+    "Show what waits for the ledger, and how each table is watched. The exit code is 1 if something needs you, such as a new column. It compares no row.",
     "",
   ).action(onDemand(io, async () => (await read()).printStatus));
 
   add(
     "check",
     "compare the tables with the log, and the log with the ledger",
-    "Name each row that differs from the log, each event that differs from the ledger, and each gap. The exit code is 1 if there is one. " +
-      "In a large log, it checks what is new since its last run, each open finding, and a slice of the rest.",
+    "Name each row that differs from the log, each event that differs from the ledger, and each gap. The exit code is 1 if there is one, " +
+      "or if no relay sends the events that wait.",
     "",
   )
     .option("--from <time>", "skip the events that reached the ledger before this day or time", since)
-    .option("--full", "check every event and row, and rely on no earlier check")
+    .addOption(
+      new Option(
+        "--quick",
+        "in a large log, check only what is new, each open finding, and a slice of the rest",
+      ).conflicts(["from", "full"]),
+    )
+    .addOption(new Option("--full", "the default").hideHelp())
     .addOption(lateOption())
     .action(onDemand(io, async () => (await read()).printCheck));
 
@@ -91,7 +97,7 @@ export function addAudit(program: Command, io: Io): void {
   add(
     "history",
     "print the changes of one row",
-    "Print the changes of one row, as the database has them. `export` proves them.",
+    "Print the changes of one row, as the database has them. The exit code is 1 if some may be missing. `export` proves them.",
     "invoices 17 ",
   )
     .argument("<table>", "the table, named as in SQL")
@@ -116,6 +122,7 @@ export function addAudit(program: Command, io: Io): void {
     .option("--checkpoints <place>", CHECKPOINTS)
     .addOption(waitOption("record, and wait up to this long for a time stamp that covers the end"))
     .option("--record", "have the service write into its ledger that nothing is missing")
+    .option("--hidden-values", "let the file have values that are omitted today, or that its page does not show")
     .option("--force", "replace the file if it exists")
     .action(onDemand(io, async () => (await read()).exportLog));
 

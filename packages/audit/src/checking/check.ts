@@ -38,7 +38,7 @@ export interface Report {
   /** These rows were erased in the log. It has found them, but could not compare their values. */
   readonly uncompared?: readonly { readonly table: string; readonly rows: number }[];
   /**
-   * It is there if the check has continued from the last one, and has left a part out. `erased`,
+   * It is there if a `quick` check has continued from the last one, and has left a part out. `erased`,
    * `expired`, `lost`, `acknowledged` and `uncompared` then count only among what it has read.
    */
   readonly partial?: {
@@ -62,6 +62,8 @@ interface Scope {
   readonly until: Date;
   readonly lateMs: number;
   readonly full: boolean;
+  /** The time of the oldest event that the check has waited for in vain. */
+  readonly unsent?: string | undefined;
 }
 
 export async function check(log: OpenLog, scope: Scope, sliceEventsMin = SLICE_EVENTS): Promise<Checked> {
@@ -87,8 +89,9 @@ export async function check(log: OpenLog, scope: Scope, sliceEventsMin = SLICE_E
   await addGaps(log, notices, progress.end.number, findings);
   const { tables, inPart, uncompared } = await checkTables(log, findings, last?.tables ?? {}, slice);
   const { oldest } = await backlogOf(query);
-  if (oldest !== undefined && until.getTime() - Date.parse(oldest) > scope.lateMs)
-    findings.add({ problem: "waiting", since: oldest });
+  const isOverdue = oldest !== undefined && until.getTime() - Date.parse(oldest) > scope.lateMs;
+  const waiting = isOverdue ? oldest : scope.unsent;
+  if (waiting !== undefined) findings.add({ problem: "waiting", since: waiting });
 
   const hasFindings = PASSING.some((problem) => findings.open.has(problem));
   const next = since === undefined ? { ...progress, restore, lateMs, tables } : randomUUID();

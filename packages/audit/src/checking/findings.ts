@@ -26,7 +26,7 @@ export const FINDINGS_MAX = 1_000;
  * - `hold`: a hold is lost, or a released one is back. Make it again, or release it.
  * - `undone`: a setting is lost. Repeat it if you want it, and acknowledge this.
  *
- * `waiting` means that an event has waited for a relay for too long.
+ * `waiting` means that no relay has sent an event, so the ledger cannot vouch for it.
  */
 export type Finding =
   | {

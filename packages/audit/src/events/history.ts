@@ -2,6 +2,7 @@
 
 import { eventText } from "@sealane/receipt/audit";
 import type { Query } from "../database.js";
+import { AuditError } from "../errors.js";
 import type { OpenLog } from "../log.js";
 import { isMigrated } from "../migrated.js";
 import { type Key, type Subject, tagOf } from "../tables/subject.js";
@@ -20,12 +21,7 @@ export interface HistoryEvent {
 }
 
 /** It also has the events that still wait for the ledger, and each `truncate` of the table. */
-export async function* historyOf(
-  log: OpenLog,
-  subject: Subject,
-  key: Key,
-  onWarning: (text: string) => void,
-): AsyncGenerator<HistoryEvent, void> {
+export async function* historyOf(log: OpenLog, subject: Subject, key: Key): AsyncGenerator<HistoryEvent, void> {
   const tag = await tagOf(log.query, subject, key);
   const others = new OtherTags(tag);
   let transaction: Stored[] = [];
@@ -42,9 +38,9 @@ export async function* historyOf(
       }
     }
   }
-  const warning = others.warning(subject.table);
-  if (warning !== undefined) onWarning(warning);
   yield* transaction.map(shown);
+  const doubt = others.doubt(subject.table);
+  if (doubt !== undefined) throw new AuditError("incomplete", doubt);
 }
 
 /** The ids ascend. The index finds those below the first event that has no number yet. */

@@ -27,7 +27,7 @@ export class OtherTags {
       );
   }
 
-  warning(table: string): string | undefined {
+  doubt(table: string): string | undefined {
     const lack = "so this history may lack events of the row. An export of the table has them all";
     if (this.#row.isRekeyed(EVER)) return `${safeText(table)} or its key was replaced, or may have been, ${lack}`;
     if (this.#row.spellings(EVER.since) !== "several") return undefined;

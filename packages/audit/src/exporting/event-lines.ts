@@ -6,20 +6,23 @@ import { AuditError } from "../errors.js";
 import { isWhole } from "../events/event.js";
 import { isRemoved } from "../ledger/indexed.js";
 import type { OpenLog } from "../log.js";
+import type { HiddenValues } from "./hidden-values.js";
 
 export class EventLines {
-  /** Whether a line has a row without the rest of its event. */
-  hasBareRow = false;
+  /** Undefined if the file may have hidden values. */
+  readonly hidden: HiddenValues | undefined;
   readonly #meanwhile: RemovedMeanwhile;
 
-  constructor(log: OpenLog) {
+  constructor(log: OpenLog, hidden: HiddenValues | undefined) {
+    this.hidden = hidden;
     this.#meanwhile = new RemovedMeanwhile(log);
   }
 
   /**
    * @param wanted - How many layers the line should have.
    * @param notices - Those that the file has.
-   * @throws {AuditError} `overtaken` if the file would wrongly call the event missing.
+   * @throws {AuditError} `overtaken` if the file would wrongly call the event missing, or
+   * `hidden-values`.
    */
   async of(event: Compared, wanted: number, notices: readonly Notices[]): Promise<string> {
     const { number, stored } = event;
@@ -27,7 +30,8 @@ export class EventLines {
     if (isStripped && !notices.some((each) => isRemoved(each, number)) && (await this.#meanwhile.fateOf(event)))
       throw new AuditError("overtaken", "an erasure or expiry has run meanwhile. Export again when it has ended");
     const line = lineOf(event, wanted, notices);
-    this.hasBareRow ||= line.layers?.length === DEPTH.row;
+    const depth = line.layers?.length ?? ("event" in line ? DEPTH.whole : 0);
+    if (stored !== undefined && wanted >= DEPTH.row) this.hidden?.inspect(stored, depth);
     return JSON.stringify(line);
   }
 }

@@ -2,7 +2,7 @@
 
 import { auditFileEnd, auditFilePage, auditFileStart, DEPTH, EVENTS_FORMAT_2, Notices } from "@sealane/receipt/audit";
 import { EVENTS_FORMAT_3, Listing, type Noticed, readNoticed } from "@sealane/verify/internal";
-import { isDate } from "@sealane/wire/internal";
+import { ANY, FLAG, isDate } from "@sealane/wire/internal";
 import {
   type Compared,
   compare,
@@ -12,12 +12,13 @@ import {
   type Period,
   readNotices,
 } from "../checking/compare.js";
-import { AuditError, misuse } from "../errors.js";
+import { AuditError, misuse, requireDate, requireOptions } from "../errors.js";
 import { versionsOf } from "../events/versions.js";
 import { fromIndex, pagesOf, removalsOf } from "../ledger/indexed.js";
 import type { OpenLog } from "../log.js";
 import { type Key, type Subject, tagOf } from "../tables/subject.js";
 import { EventLines } from "./event-lines.js";
+import { earlierVersionError, HiddenValues } from "./hidden-values.js";
 import { namingEvent } from "./naming.js";
 
 export interface ExportOptions {
@@ -33,17 +34,35 @@ export interface ExportOptions {
   readonly key?: Key | undefined;
   /** With `table`, and in place of a period: the file has the rows that the table had then. */
   readonly at?: Date | "now" | undefined;
+  /**
+   * Lets the file have values that are omitted today, or that its page does not show. Those are
+   * dropped columns in a table at a date, and an earlier version of a row. Default: it refuses.
+   */
+  readonly hiddenValues?: boolean | undefined;
 }
 
 /** What a file is about. */
 interface Choice {
   readonly scope: { readonly table: string; readonly tag?: string; readonly stateOf?: number };
   readonly since: Date;
+  /** For a state: the number of the notice with the columns that it shows. */
+  readonly columnsNotice?: number | undefined;
   /** How many layers of the event the file shows. */
   depthOf(event: Compared): number;
 }
 
-export function requireExportOptions({ since, until, table, key, at }: ExportOptions): void {
+export function requireExportOptions(options: ExportOptions): void {
+  const known = { since: ANY, until: ANY, record: FLAG, table: ANY, key: ANY, at: ANY, hiddenValues: FLAG };
+  requireOptions("export", options, known);
+  const { since, until, table, key, at } = options;
+  for (const [name, time] of Object.entries({ since, until, at: at === "now" ? undefined : at }))
+    requireDate(name, time);
+  if (since !== undefined && until !== undefined && since >= until)
+    throw misuse(new TypeError('"since" must be before "until"'));
+  // A variable that nobody has set must not turn the report of one row into that of all.
+  for (const name of ["table", "key"] as const)
+    if (name in options && options[name] === undefined)
+      throw misuse(new TypeError(`"${name}" is undefined. Give a value, or leave it out to export more`));
   if (table === undefined && (key !== undefined || at !== undefined))
     throw misuse(new TypeError('"key" and "at" need "table"'));
   if (at !== undefined && (key ?? since ?? until) !== undefined)
@@ -56,7 +75,6 @@ export async function* exportFile(
   now: Date,
   options: ExportOptions,
   subject: Subject | undefined,
-  onWarning: (text: string) => void,
 ): AsyncGenerator<string, void> {
   const { record, at } = options;
   const until = isDate(at) ? new Date(at.getTime() + 1) : (options.until ?? now);
@@ -66,15 +84,15 @@ export async function* exportFile(
   const choice =
     subject && (await choose(log, subject, options, until, noticed?.notices ?? (await readNotices(log, now))));
   const period = { since: choice?.since ?? options.since ?? new Date(0), until, record };
-  const events = new EventLines(log);
+  const hidden = options.hiddenValues === true ? undefined : await HiddenValues.of(log, choice?.columnsNotice);
+  const events = new EventLines(log, hidden);
   const lines =
     noticed && choice
       ? indexedLines(log, events, period, now, choice, noticed)
       : allLines(log, events, period, now, choice);
   yield auditFileStart(serviceCertificate);
   for await (const line of lines) yield auditFilePage(line);
-  if (options.key !== undefined && events.hasBareRow)
-    onWarning("to show the key, the file has the values of an earlier version of this row. It does not list them");
+  if (options.key !== undefined) hidden?.requireKeyShown();
   yield auditFileEnd();
 }
 
@@ -111,6 +129,7 @@ async function* indexedLines(
     noticed: now.getTime(),
   };
   const naming = await namingEvent(log, scope, noticed);
+  if (naming !== undefined && events.hidden !== undefined) throw earlierVersionError();
   const named = naming?.time;
   yield JSON.stringify({ format: EVENTS_FORMAT_3, ...scope, named });
   yield* noticed.pages;
@@ -151,8 +170,13 @@ async function choose(
   if (options.at !== undefined) {
     const versions = await versionsOf(log, watch.tableId ?? 0, await lastBefore(log, until));
     const isShown = ({ number, stored }: Compared) => versions.has(number) || stored?.notice !== null;
+    const describing = notices.all.findLast(
+      ({ tableId, what, arrived }) =>
+        tableId === watch.tableId && (what === "watch" || what === "alter") && arrived < until.getTime(),
+    );
     return {
       scope: { table, stateOf: watch.number },
+      columnsNotice: describing?.number,
       since,
       depthOf: among((each) => (isShown(each) ? DEPTH.row : DEPTH.tags)),
     };
@@ -162,6 +186,7 @@ async function choose(
   const isOfRow = ({ stored }: Compared) =>
     stored?.from === tag || stored?.to === tag || (stored?.what === "truncate" && stored.copies === "0");
   // An expiry keeps the last version of a row, and no other event may be left to show the key.
-  const depthOf = ({ sealed }: Compared) => (sealed?.layers.length === DEPTH.row ? DEPTH.row : DEPTH.whole);
+  const depthOf = ({ sealed }: Compared) =>
+    options.hiddenValues === true && sealed?.layers.length === DEPTH.row ? DEPTH.row : DEPTH.whole;
   return { scope: { table, tag }, since, depthOf: among((each) => (isOfRow(each) ? depthOf(each) : DEPTH.tags)) };
 }

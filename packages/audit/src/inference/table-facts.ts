@@ -77,7 +77,8 @@ export async function readTableFacts(query: Query): Promise<TableFacts[]> {
        (select max((own->>'slot')::int) from (select layout from events as e where e.id = t.floor limit 1) as e,
          jsonb_array_elements(layout::jsonb->'columns') as own) as "firstTop",
        array(select slot from columns_in(settings) where omit) as omitted,
-       settings->'person' as "personNames", settings->'omit' as "omittedNames", rival_in(settings) as rival,
+       settings->'person' as "personNames",
+       settings->'omit' || coalesce(jsonb_path_query_array(settings->'undecided', '$.*'), '[]') as "omittedNames", rival_in(settings) as rival,
        array(select jsonb_build_object('columns', own, 'table', confrelid::regclass::text,
            'reaches', array(select reached_from(confrelid)::regclass::text))
          from (select distinct confrelid, array(select attname::text from pg_attribute

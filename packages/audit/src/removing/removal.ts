@@ -1,6 +1,5 @@
 /** What all calls that destroy something have in common: holds, a trial run, and counts. */
 import type { Query } from "../database.js";
-import { misuse } from "../errors.js";
 import type { Kinds } from "../inference/kinds.js";
 import { DECIDED } from "../sql/forgetting.js";
 
@@ -28,15 +27,6 @@ export interface StoredHold {
 export async function readHolds(query: Query): Promise<readonly StoredHold[]> {
   const rows = await query<{ hold: StoredHold }>(`select ${DECIDED} as hold from holds as h order by name`);
   return rows.map(({ hold }) => hold);
-}
-
-/** A mistake in this option would destroy what the caller wanted to see. @throws {TypeError} */
-export function isDryRun(options: DryRun): boolean {
-  const { dryRun = false } = options;
-  const isMisspelled = Object.keys(options).some((name) => name !== "dryRun" && /^dry[-_]?(run)?$/i.test(name));
-  if (typeof dryRun !== "boolean" || isMisspelled)
-    throw misuse(new TypeError('write "dryRun: true" for a trial run. Nothing was changed'));
-  return dryRun;
 }
 
 export class Tally {

@@ -9,6 +9,8 @@
  *     top, topAttnum       the highest slot, and the number of the attribute that has it
  *     key                  the slots of the primary key
  *     omit, person         all names that such columns have had
+ *     undecided            { slot: name } of the columns that are omitted until somebody decides
+ *     reveal               names that a user has chosen for the log before they had a column
  *     kind, aliases        the kind of its persons, and what earlier kinds are called now
  *     secret               makes the tags of its rows
  *
@@ -26,6 +28,9 @@ export const COLUMNS = `
   $$;
   create function sealane_audit.logged_in(s jsonb) returns setof known_column language sql immutable as $$
     select * from columns_in(s) where not omit and virtual is not true
+  $$;
+  create function sealane_audit.undecided_in(s jsonb) returns setof known_column language sql immutable as $$
+    select * from columns_in(s) where s->'undecided' ? slot::text and virtual is not true
   $$;
   -- Without a key in the log, the whole row is its key.
   create function sealane_audit.key_in(s jsonb) returns int[] language sql immutable as $$
@@ -65,31 +70,38 @@ export const COLUMNS = `
     return (select rel::text || string_agg(a::text, '' order by attnum) from attributes(rel) as a);
   end $$;
 
-  -- Brings settings up to date. In a restored or rebuilt table only the names are left. If an
-  -- omitted one is gone there, any new column could be that one.
+  -- Brings settings up to date. In a restored or rebuilt table only the names are left. A column
+  -- that comes after the first settings is undecided, unless a user has chosen its name.
   create function sealane_audit.resolve(rel regclass, s jsonb) returns jsonb language sql stable as $$
     with here as (select * from attributes(rel)),
     facts as (
-      select is_same, (s->>'top')::int - case when is_same then (s->>'topAttnum')::int else 0 end as shift,
-        not is_same and exists (select from columns_in(s) where omit and name not in (select name from here)) as is_lost
+      select is_same, (s->>'top')::int - case when is_same then (s->>'topAttnum')::int else 0 end as shift
       from (select (s->>'oid')::oid is not distinct from rel::oid and s->>'place' = place()) as same (is_same)
     ), matched as (
       select coalesce(known.slot, here.attnum + shift) as slot, here.attnum, here.name, here.type,
-        coalesce(known.omit, is_lost) or s->'omit' ? here.name as omit, known.person, known.virtual, known.fill
+        known.person, known.virtual, known.fill, s->'omit' ? here.name or (known.omit is true and not was_open) as is_omitted,
+        was_open or (known.slot is null and s ? 'oid' and (s->'reveal' ? here.name) is not true) as is_open
       from facts cross join here
       left join columns_in(s) as known on case when is_same then known.attnum = here.attnum else known.name = here.name end
+      cross join lateral (select (s->'undecided' ? known.slot::text) is true) as earlier (was_open)
       where here.type is not null
     ), person as (
       select name from matched where person or s->'person' ? name order by person is not true, slot limit 1
+    ), undecided as (
+      select slot, name from matched where is_open and not is_omitted and name not in (table person)
     )
     select s || jsonb_build_object(
       'oid', rel::oid, 'place', place(), 'table', rel::text,
       'topAttnum', (select count(*) from here),
       'top', case when is_same then shift + (select count(*) from here)
         else greatest(shift, (select max(slot) from matched)) end,
-      'columns', coalesce((select jsonb_agg(to_jsonb(m) || jsonb_build_object('person', name in (table person)) order by slot)
+      'columns', coalesce((select jsonb_agg(to_jsonb(m) - '{is_omitted,is_open}'::text[] || jsonb_build_object(
+          'person', name in (table person), 'omit', is_omitted or slot in (select slot from undecided)) order by slot)
         from matched as m), '[]'),
-      'omit', array(select jsonb_array_elements_text(s->'omit') union select name from matched where omit order by 1),
+      'omit', array(select jsonb_array_elements_text(s->'omit') union select name from matched where is_omitted order by 1),
+      'undecided', coalesce(s->'undecided', '{}') - array(select slot::text from matched)
+        || coalesce((select jsonb_object_agg(slot, name) from undecided), '{}'),
+      'reveal', coalesce(s->'reveal', '[]') - array(select name from matched),
       'person', array(select jsonb_array_elements_text(s->'person') union table person order by 1))
     from facts
   $$;
@@ -132,6 +144,14 @@ export const COLUMNS = `
     select format('array[%s]::text[]', string_agg(
       case when name is null then 'null' else value_sql(format('%s.%I', source, name), type) end, ', ' order by n))
     from generate_series(1, (s->>'top')::int) as n left join logged_in(s) on slot = n
+  $$;
+  -- The "data" of an update names each undecided column that it has changed. Comparing their bytes
+  -- works for every type, and runs no code of a user.
+  create function sealane_audit.changed_sql(s jsonb, was text, becomes text) returns text language sql stable as $$
+    select coalesce($sql$'{"changed":' || to_json(nullif(array_remove(array[$sql$ || string_agg(
+      format('case when record_image_ne(row(%2$s.%1$I), row(%3$s.%1$I)) then %1$L end', name, was, becomes), ', ' order by slot)
+      || $sql$], null), '{}'))::text || '}'$sql$, 'null::text')
+    from undecided_in(s)
   $$;
   -- A tag stands for the key of a row, and tells an auditor nothing about it.
   create function sealane_audit.hash_sql(secret text, key text) returns text language sql stable as $$

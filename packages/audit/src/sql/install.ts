@@ -99,7 +99,7 @@ declare
 begin
   perform pg_catalog.pg_advisory_xact_lock(pg_catalog.hashtext('sealane_audit'));
   found_version := ${VERSION_FOUND};
-  if found_version not in ('select 0', 'select 1', 'select 2', 'select 3', 'select 4', 'select 5') then return; end if;
+  if found_version not in ('select 0', 'select 1', 'select 2', 'select 3', 'select 4', 'select 5', 'select 6') then return; end if;
   is_new := found_version = 'select 0';
   set local search_path = pg_catalog, sealane_audit, pg_temp;
   set local check_function_bodies = off;

@@ -67,7 +67,7 @@ ${SMALL_ROWS}
     which int, s jsonb, part regclass, op text, old_row anyelement, new_row anyelement, is_overtaken boolean
   ) returns void language plpgsql ${PRINTING} ${SHORT_WAITS} as $$
   declare
-    rel regclass := (s->>'oid')::oid; was text[]; becomes text[]; was_tag bytea; becomes_tag bytea; named text[];
+    rel regclass := (s->>'oid')::oid; was text[]; becomes text[]; was_tag bytea; becomes_tag bytea; named text[]; changed text;
   begin
     if s->>'place' <> place() then
       rel := coalesce((select tgrelid from pg_trigger where tgname = trigger_name(which) and tgparentid = 0
@@ -93,13 +93,14 @@ ${SMALL_ROWS}
       end;
     end if;
     s := resolve(rel, with_secret(which, s));
-    execute format('select bounded(was), bounded(becomes), %s, %s, array[%s, %s]
+    execute format('select bounded(was), bounded(becomes), %s, %s, array[%s, %s], case when $3 = ''update'' then %s end
         from (select case when $3 <> ''insert'' then %s end as was, case when $3 <> ''delete'' then %s end as becomes offset 0) as r',
-        tag_sql(s, 'was'), tag_sql(s, 'becomes'), person_sql(s, '($2)'), person_sql(s, '($1)'), row_sql(s, '($1)'), row_sql(s, '($2)'))
-      into was, becomes, was_tag, becomes_tag, named using old_row, new_row, op;
-    insert into events (id, table_id, table_name, layout, kind, what, before, after, from_tag, to_tag, persons, is_erasable, rank, bytes)
+        tag_sql(s, 'was'), tag_sql(s, 'becomes'), person_sql(s, '($2)'), person_sql(s, '($1)'), changed_sql(s, '($1)', '($2)'),
+        row_sql(s, '($1)'), row_sql(s, '($2)'))
+      into was, becomes, was_tag, becomes_tag, named, changed using old_row, new_row, op;
+    insert into events (id, table_id, table_name, layout, kind, what, before, after, from_tag, to_tag, persons, is_erasable, data, rank, bytes)
     overriding system value values (next_id(), which, s->>'table', layout_of(s), s->>'kind', op, was, becomes, was_tag, becomes_tag,
-      named, named <> array[null, null], case when is_overtaken then -1 end, 2 * greatest(pg_column_size(was), pg_column_size(becomes)));
+      named, named <> array[null, null], changed, case when is_overtaken then -1 end, 2 * greatest(pg_column_size(was), pg_column_size(becomes)));
   end $$;
 
   -- Triggers fire in the order of their names, and this one must come before the application's.
@@ -111,22 +112,22 @@ ${SMALL_ROWS}
   create function sealane_audit.trigger_source(which int, s jsonb) returns text language sql stable as $$
     select format($source$-- %2$s
       declare
-        was text[]; becomes text[]; was_tag bytea; becomes_tag bytea; named text[]; is_overtaken boolean;
+        was text[]; becomes text[]; was_tag bytea; becomes_tag bytea; named text[]; changed text; is_overtaken boolean;
         small_tag bytea; small_salt bytea; theirs bigint;
       begin %4$s
         begin
           if tg_level = 'ROW' and %3$s then
             if tg_op <> 'DELETE' then becomes := %7$s; becomes_tag := %8$s; end if;
             if tg_op <> 'INSERT' then was := %5$s; was_tag := case when %13$s then becomes_tag else %6$s end; end if;
-            %9$s
+            %9$s %15$s
           end if;
         exception when others then was_tag := null; becomes_tag := null;
         end;
         if tg_level = 'ROW' and new.xmax <> '0' then is_overtaken := is_overtaken(tg_relid, new.ctid); end if;
         if coalesce(was_tag, becomes_tag) is not null and greatest(pg_column_size(was), pg_column_size(becomes)) <= ${ROW_BYTES_MAX} then
-          insert into events (id, table_id, table_name, layout, kind, what, before, after, from_tag, to_tag, persons, is_erasable, rank, bytes)
+          insert into events (id, table_id, table_name, layout, kind, what, before, after, from_tag, to_tag, persons, is_erasable, data, rank, bytes)
           overriding system value values (next_id(), %1$s, %10$L, %11$L, %12$L, lower(tg_op collate "C"), was, becomes,
-            was_tag, becomes_tag, %14$s, case when is_overtaken then -1 end, 2 * greatest(pg_column_size(was), pg_column_size(becomes)));
+            was_tag, becomes_tag, %14$s, changed, case when is_overtaken then -1 end, 2 * greatest(pg_column_size(was), pg_column_size(becomes)));
           return null;
         end if;
         begin
@@ -143,7 +144,8 @@ ${SMALL_ROWS}
       case when has_person then format('named := array[%s, %s];', person_sql(s, 'new'), person_sql(s, 'old')) end,
       s->>'table', layout_of(s), s->>'kind',
       coalesce((select string_agg(format('was[%1$s] = becomes[%1$s]', slot), ' and ') from unnest(key_in(s)) as slot), 'false'),
-      case when has_person then 'named, named <> array[null, null]' else 'null, null' end)
+      case when has_person then 'named, named <> array[null, null]' else 'null, null' end,
+      case when exists (select from undecided_in(s)) then format($sql$if tg_op = 'UPDATE' then changed := %s; end if;$sql$, changed_sql(s, 'old', 'new')) end)
     from (
       select exists (select from columns_in(s) where person), format('unmasked(%s, %L)', which, masked(s->>'secret')),
         -- A write to a foreign partition gives the transaction no id, and its event needs one first.

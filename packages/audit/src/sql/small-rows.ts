@@ -97,5 +97,5 @@ export const SMALL_ROWS = `
         small_insert_sql(which, s, op, was, becomes, 'case when is_overtaken(tg_relid, new.ctid) then -1 end'))
     ), '' order by op collate "C" desc)
     from (values ('UPDATE', 'old', 'new'), ('INSERT', null, 'new'), ('DELETE', 'old', null)) as ops (op, was, becomes)
-    where (op <> 'UPDATE' or key_in(s) <> '{}') and (s->>'top')::int <= ${SLOTS_MAX}
+    where (op <> 'UPDATE' or (key_in(s) <> '{}' and not exists (select from undecided_in(s)))) and (s->>'top')::int <= ${SLOTS_MAX}
   $$;`;

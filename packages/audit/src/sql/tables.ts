@@ -5,7 +5,7 @@
 import { BATCH_EVENTS_MAX } from "../limits.js";
 
 /** The version of the tables and functions. A change of them needs a new one, and a migration. */
-export const SCHEMA_VERSION = 6;
+export const SCHEMA_VERSION = 7;
 /**
  * The version that has added the last tables. `schema_version()` keeps giving it, because a program
  * of release 0.5.0 takes any other answer for a log without packs. `log_version()` gives the

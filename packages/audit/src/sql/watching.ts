@@ -44,7 +44,7 @@ export const WATCHING = `
   $$;
 
   -- Wishes only add to the settings, unless they say "reveal" or a person of null. A program may
-  -- still use the name that a column had before a migration.
+  -- still use the name that a column had before a migration, and may reveal one that is yet to come.
   create function sealane_audit.wished(s jsonb, wishes jsonb) returns jsonb language plpgsql stable as $$
   declare
     present text[] := array(select name from columns_in(s));
@@ -56,10 +56,13 @@ export const WATCHING = `
     is_stated boolean := wishes ? 'kind' or s @> '{"isStated": true}';
     unknown text; earlier jsonb;
   begin
-    s := with_person(s);
+    if s @> '{"isNew": true}' and not wishes ? 'omit' then
+      raise exception 'the table % needs "omit", the list of the columns that no report may have. It has the columns %. To log them all, give omit: []',
+        s->>'table', array_to_string(array(select quote_ident(unnest(present))), ', ');
+    end if;
+    s := with_person(s - 'isNew');
     unknown := (select min(name) from (
       select unnest(omitted) except select jsonb_array_elements_text(s->'omit')
-      union select unnest(revealed) except select jsonb_array_elements_text(s->'omit')
       union select chosen where not s->'person' ? chosen) as named (name) where name <> all(present));
     if unknown is not null then raise exception 'the table % has no column "%"', s->>'table', unknown; end if;
     if not wishes ? 'person' or (chosen is not null and not chosen = any(present)) then
@@ -81,8 +84,11 @@ export const WATCHING = `
         from jsonb_each_text(s->'aliases' || jsonb_build_object(s->>'kind', new_kind))) - new_kind);
     end if;
     if wishes ? 'person' then s := s || jsonb_build_object('isNobodys', wishes->'person' = 'null'); end if;
+    revealed := revealed || array(select name from undecided_in(s) where name = chosen);
     return with_person(s || jsonb_build_object('kind', new_kind, 'isStated', is_stated,
       'omit', array(select jsonb_array_elements_text(s->'omit') except select unnest(revealed) union select unnest(omitted) order by 1),
+      'undecided', (s->'undecided') - array(select slot::text from columns_in(s) where name = any(omitted || revealed)),
+      'reveal', array(select jsonb_array_elements_text(s->'reveal') union select unnest(revealed) except select unnest(present || omitted) order by 1),
       'columns', array(select to_jsonb(c) || jsonb_build_object('person', name is not distinct from chosen,
         'omit', name = any(omitted) or (omit and name <> all(revealed))) from columns_in(s) as c)));
   end $$;
@@ -98,9 +104,11 @@ export const WATCHING = `
   $$;
   create function sealane_audit.first_settings(rel regclass) returns jsonb language sql as $$
     select jsonb_build_object('secret', gen_random_uuid(), 'top', 0, 'topAttnum', 0, 'columns', '[]'::jsonb,
-        'omit', '[]'::jsonb, 'person', '[]'::jsonb, 'aliases', '{}'::jsonb)
-      || coalesce((source_of(rel)).settings, '{}')
-      || coalesce((select from_version_1(rel, tgargs) from pg_trigger where tgrelid = rel and tgname = 'sealane_audit' and tgparentid = 0), '{}')
+        'omit', '[]'::jsonb, 'person', '[]'::jsonb, 'aliases', '{}'::jsonb, 'isNew', coalesce(inherited, old) is null)
+      || coalesce(inherited, '{}') || coalesce(old, '{}')
+    from (select (source_of(rel)).settings,
+      (select from_version_1(rel, tgargs) from pg_trigger where tgrelid = rel and tgname = 'sealane_audit' and tgparentid = 0)
+    ) as earlier (inherited, old)
   $$;
 
   -- A program whose wishes are met needs no rights of an administrator.
@@ -154,9 +162,11 @@ export const WATCHING = `
     for child in select inhrelid from pg_inherits join newcomers() as n on n.rel = inhrelid where inhparent = watch.rel and s is not null loop
       perform watch(child, '{}', tries, true);
     end loop;
-    -- An omission holds for the tables that inherit from this one too.
-    for child in select inhrelid from pg_inherits where inhparent = rel and wishes ? 'omit' and (watched(inhrelid)).id is not null loop
-      perform watch(child, jsonb_build_object('omit', array(select name from columns_in((watched(rel)).settings) where omit)), tries);
+    -- An omission holds for the tables that inherit from this one too. So does a "reveal", unless that table omits the column.
+    for child in select inhrelid from pg_inherits where inhparent = rel and wishes ?| '{omit,reveal}' and (watched(inhrelid)).id is not null loop
+      perform watch(child, jsonb_build_object(
+        'omit', array(select name from columns_in((watched(rel)).settings) where omit and (watched(rel)).settings->'omit' ? name),
+        'reveal', coalesce(wishes->'reveal', '[]') - array(select jsonb_array_elements_text((watched(child)).settings->'omit'))), tries);
     end loop;
     -- So do a person and a kind, unless that table has its own.
     for child in

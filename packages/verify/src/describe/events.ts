@@ -53,8 +53,15 @@ export function showEvent(text: string): ShownEvent {
   if (before.size > 0 && after.size > 0) {
     const changed = [...after].filter(([name, value]) => before.get(name) !== value);
     lines = changed.map(([name, value]) => `${nameText(name)}: ${before.get(name)} → ${value}`);
+    lines.push(...unloggedIn(members.get("data")).map((name) => `${nameText(name)} has changed (not logged)`));
   }
   return { at, what, source, table, who, login, role, key: keyText(members.get("key")), lines };
+}
+
+/** The columns that an update has changed, and on which nobody had decided. */
+function unloggedIn(data: string | undefined): string[] {
+  const names = rawMembers(data).get("changed") ?? "";
+  return Array.from(names.matchAll(/"(?:[^"\\]|\\.)*"/g), ([name]) => plainText(name));
 }
 
 /** Names who acted. The login and the role follow only if they say more. */
