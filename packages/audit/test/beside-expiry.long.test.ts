@@ -37,7 +37,7 @@ test.concurrent("a check counts what is erased or expires meanwhile, but believe
   await owner.query(`create function stop() returns trigger language plpgsql as $$ begin raise 'stopped'; end $$;
     create trigger stop before insert on sealane_audit.batches execute function stop()`);
   await expect(audit.erase("5", { kind: "customers" })).rejects.toThrow("stopped");
-  expect((await audit.check()).findings).toMatchObject([{ problem: "removed" }]);
+  expect((await audit.check({ quick: true })).findings).toMatchObject([{ problem: "removed" }]);
 });
 
 test.concurrent.for([{}, { table: "orders" }])(

@@ -132,7 +132,7 @@ test("a table is found by Prisma's name, or the message shows how to write it", 
     await newDatabase(`create table "User" (id int primary key); insert into "User" values (1);
     create schema "Shop"; create table "Shop"."Order Item" (); create table "Post" (); create table post ()`);
   await expect(open({ tables: { user: {} } })).rejects.toThrow(`write '"User"'`);
-  await owner.query(attachSql({ tables: { "Shop.Order Item": {} } }));
+  await owner.query(attachSql({ tables: { "Shop.Order Item": { omit: [] } } }));
   const audit = await open({ tables: { User: { person: "id" }, Post: {} } });
   const { tables } = await audit.status();
   expect(tables.map(({ table }) => table)).toEqual(['"Shop"."Order Item"', 'public."User"', "public.post"]);

@@ -136,7 +136,9 @@ describe("files for a table and a row", () => {
       "alter table prices rename to past; alter table draft rename to prices; alter table past drop secret",
     );
     await audit.flush();
-    const questions = ["prices", "past"].flatMap((table) => [at, "now"].map((time) => ({ table, at: time })));
+    const questions = ["prices", "past"].flatMap((table) =>
+      [at, "now"].map((time) => ({ table, at: time, hiddenValues: table === "past" && time === "now" })),
+    );
     const files = await Promise.all(questions.map((question) => exported(audit, question)));
     expect(
       files.map(({ events, facts }) => [events[0].v, facts.events.nameThen, facts.events.hasFormerColumns]),

@@ -38,12 +38,14 @@ describe("beside an application", () => {
     await open(WATCHED, installer);
     await open({ tables: { users: {} } }, installer);
     await write("'n', 'secret 7'");
-    expect((await exported(audit)).data).not.toMatch(/secret \d/);
+    // The column "note" has taken an omitted name.
+    const all = { hiddenValues: true };
+    expect((await exported(audit, all)).data).not.toMatch(/secret \d/);
     expect((await checked(audit)).findings).toEqual([{ problem: "unerasable", table: "public.users" }]);
     expect(await audit.erase("ada")).toBeGreaterThanOrEqual(11);
 
     await open({ tables: { users: { person: null, reveal: ["password"] } } }, installer);
-    expect((await exported(audit)).data).toMatch(/secret 7/);
+    expect((await exported(audit, all)).data).toMatch(/secret 7/);
     expect(await checked(audit)).toMatchObject(CLEAN);
   });
 
@@ -197,7 +199,7 @@ describe("beside an application", () => {
       update users set note = 'x' where id = 1; delete from users where id = 2; insert into users default values;
       alter table users enable always trigger "!sealane_audit_1", enable always trigger "!sealane_audit_1_truncate"; commit`);
     const audit = await open(WATCHED, installer);
-    const { findings } = await audit.check();
+    const { findings } = await checked(audit);
     expect(findings.map(({ problem, key = "", how = "" }) => `${problem} ${key} ${how}`.trim()).sort()).toEqual([
       'differs {"id":1} changed',
       'differs {"id":2} removed',

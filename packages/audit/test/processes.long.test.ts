@@ -85,7 +85,7 @@ describe("with a real server", () => {
       urls: nodes.map(({ url }) => url),
       serviceCertificate,
       apiKey,
-      tables: { invoices: { person: "customer" } },
+      tables: { invoices: { person: "customer", omit: [] } },
     };
     // Programs that start at the same moment must not get in each other's way.
     const attached = await Promise.all([0, 1, 2, 3].map(() => attach({ ...options, database: pool, relay: false })));

@@ -28,7 +28,7 @@ test("the first row is proven after a new key, a replaced node and a recovery", 
   async function liveOneYear(recoveries = 0) {
     const { apiUrl, serviceCertificate } = node;
     const options = { database, urls: [apiUrl], serviceCertificate, apiKey, relay: false };
-    const audit = await attach({ ...options, tables: { invoices: {} } });
+    const audit = await attach({ ...options, tables: { invoices: { omit: [] } } });
     await audit.baseline();
     await database.exec(`update invoices set cents = ${++years}`);
     await audit.record({ what: "login", person: "kept" });

@@ -68,9 +68,7 @@ export function useServer(isConcurrent = false) {
       const { urls, serviceCertificate } = server.cluster;
       const audit = await attach({
         database,
-        urls,
-        serviceCertificate,
-        apiKey,
+        ...(!("ledger" in options) && { urls, serviceCertificate, apiKey }),
         relay: false,
         ...options,
         ...(options.tables && { tables: decided(options.tables) }),

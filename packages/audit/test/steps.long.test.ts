@@ -162,7 +162,8 @@ describe.concurrent("a comparison", () => {
   });
 
   test.each(INSTALLERS)("is left out only if the catalog proves the rows, if %s installs", async (installer) => {
-    const { app, owner, audit } = await watching(ORDERS, installer);
+    const { app, owner, audit, open } = await watching(ORDERS, installer);
+    await open({ tables: { orders: { reveal: [..."abcdefgh"] } } }, installer);
     await app.query("set intervalstyle = iso_8601; set bytea_output = escape; set timezone = utc");
     const revision = () => one(owner, "select revision from sealane_audit.tables");
     for (const [isRead, migration] of [
@@ -173,6 +174,7 @@ describe.concurrent("a comparison", () => {
       [false, "type mood add value 'fine'"],
       [true, "type mood rename value 'good' to 'glad'"],
       [true, "table orders add f mood default 'bad'"],
+      [false, "table orders add undecided mood default 'bad'"],
       [true, "table orders add g serial"],
       [true, "table orders alter at type timestamptz"],
       [true, "table orders alter cents type int using 1"],
@@ -186,7 +188,7 @@ describe.concurrent("a comparison", () => {
       const differences = await one(owner, "select count(*) from sealane_audit.differences(1, 9)");
       expect([migration, (await revision()) > before, differences]).toEqual([migration, isRead, "0"]);
     }
-    expect((await exported(audit, { table: "orders", at: "now" })).isWhole).toBe(true);
+    expect((await exported(audit, { table: "orders", at: "now", hiddenValues: true })).isWhole).toBe(true);
   });
 
   test.each(INSTALLERS)("names whoever ran the migration, or nobody, if %s installs", async (installer) => {

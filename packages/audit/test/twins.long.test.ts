@@ -112,7 +112,7 @@ describe("with and without the log", () => {
 
   test.each(INSTALLERS)("all results are equal, and the log gives the tables: %s installs", async (installer) => {
     const [logged, bare] = [await newDatabase(SCHEMA), await newDatabase(SCHEMA)];
-    const tables = Object.fromEntries(TABLES.map((name) => [name, { omit: ["secret"], person: "a" }]));
+    const tables = Object.fromEntries(TABLES.map((name) => [name, { omit: ["secret"], reveal: ["c"], person: "a" }]));
     // One of the two compares in small steps.
     if (installer === "app") await logged.owner.query(`alter database ${logged.name} set sealane_audit.step = 20`);
     const audit = await logged.open({ tables }, installer);
@@ -137,12 +137,17 @@ describe("with and without the log", () => {
     }
     expect(successes).toBeGreaterThan(STATEMENTS / 3);
 
+    const reveal = ["a", "b", "c", "d"];
+    await logged.open({ tables: Object.fromEntries(TABLES.map((name) => [name, { reveal }])) }, installer);
     expect((await checked(audit)).findings.filter(({ problem }) => problem !== "unerasable")).toEqual([]);
     await bare.owner.query(`set timezone = utc; set lc_monetary = "C"`);
     const normal = async (rows: string[]) =>
       (await bare.owner.query("select r::jsonb::text from unnest($1::text[]) as r order by 1", [rows])).rows;
     const files = await Promise.all(
-      [...TABLES, "child"].map(async (name) => ({ name, ...(await exported(audit, { table: name, at: "now" })) })),
+      [...TABLES, "child"].map(async (name) => ({
+        name,
+        ...(await exported(audit, { table: name, at: "now", hiddenValues: true })),
+      })),
     );
     for (const { name, rows, isWhole } of files) {
       const expected = (await bare.owner.query((await bare.owner.query(asLogged(name))).rows[0].sql)).rows.map(
@@ -151,6 +156,6 @@ describe("with and without the log", () => {
       const played = rows.flatMap(({ value, copies = 1 }) => Array(copies).fill(Buffer.from(value).toString()));
       expect([name, isWhole, await normal(played)]).toEqual([name, true, await normal(expected)]);
     }
-    expect((await exported(audit)).data).not.toContain("top secret");
+    expect((await exported(audit, { hiddenValues: true })).data).not.toContain("top secret");
   });
 });

@@ -61,7 +61,7 @@ export async function makeAuditLog({ name, command, library }: Programs): Promis
     const dump = execFileSync("pg_dump", ["--inserts", "--no-owner"], { encoding: "utf8" });
     // Lines with a backslash are commands of psql, which no server knows.
     await writeFile("audit/database.sql", dump.replace(/^\\.*\n/gm, ""));
-    const check = ["proof", "verify", "audit.html", "--list", "--service-cert", "node0/service.pem"];
+    const check = ["verify", "audit.html", "--list", "--service-cert", "node0/service.pem"];
     return { checked, verdicts: [await command.in("audit").verdict(...check)] };
   } finally {
     await Promise.all([node.stop(), database.end(), slowWriter.end()]);

@@ -37,7 +37,7 @@ export function addReceipt(program: Command, io: Io): void {
     .option("--secrets <file>", 'from a directory: the ledger secrets: [{"from_seqno": 1, "key": "<64 hex digits>"}]')
     .option("--claims <file>", "the exact bytes that the application claimed in the transaction")
     .option("--committed", "from a directory: you know that the transaction is committed, because a node said so")
-    .action(async (from: string, transaction: TxId, flags: GetReceiptFlags) => {
+    .action(async (from: string, transaction: TxId, flags: GetReceiptFlags, command: Command) => {
       const url = addressIn(from);
       if (flags.to !== undefined && flags.consistency !== true) throw usageError("--to needs --consistency");
       if (flags.consistency === true && (url === undefined || flags.claims !== undefined)) {
@@ -45,6 +45,8 @@ export function addReceipt(program: Command, io: Io): void {
         throw usageError(why);
       }
       if (url !== undefined) {
+        if (["secrets", "committed"].some((name) => command.getOptionValueSource(name) === "cli"))
+          throw usageError("--secrets and --committed are for a directory. Leave them out for a node");
         const { askReceipt } = await import("../receipt/ask.js");
         await askReceipt(io, url, transaction, flags);
         return;

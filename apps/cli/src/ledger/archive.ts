@@ -32,7 +32,8 @@ export async function archive(
   const missing = await missingFromArchives(chunks, first);
   if (missing !== undefined) {
     const what = `the node's archives (${missing.folders.join(", ")}) lack the entries ${missing.from} to ${first - 1}`;
-    io.warnLine(`sealane: ${safeText(what)}. Check that their disk is mounted.`);
+    const how = "Check that their disk is mounted. If they are gone for good, take their paths out of archives.json";
+    throw new CliError(`${safeText(what)}, so nothing was archived. ${how}`);
   }
   const keys = await readLedgerSecrets(secrets);
   const done = await archiveBelow(chunks, target, {

@@ -14,9 +14,6 @@ export async function askReceipt(io: Io, url: string, txId: TxId, flags: GetRece
   if (serviceCert === undefined) {
     throw new CliError("--service-cert is missing. The command needs it to check the node and the receipt");
   }
-  if (flags.secrets !== undefined || flags.committed === true) {
-    io.warnLine("sealane: --secrets and --committed are for a directory. A node needs neither.");
-  }
   const claims = await readClaims(flags.claims);
   const form = cose === true ? "cose" : "json";
   const id = formatTxId(txId);

@@ -102,7 +102,7 @@ export const MENDING = `
       'primaryKey', array(select name from unnest(key_in(s)) with ordinality as key (slot, n) join logged_in(s) using (slot) order by n),
       'omitted', array(select name from columns_in(s) where omit),
       'personColumn', (select name from columns_in(s) where person), 'kind', s->'kind')
-      || jsonb_strip_nulls(jsonb_build_object('undecided', (select jsonb_agg(name order by slot) from undecided_in(s)))))::text
+      || jsonb_strip_nulls(jsonb_build_object('undecided', (select jsonb_agg(jsonb_build_object('slot', slot, 'name', name) order by slot) from undecided_in(s)))))::text
   $$;
 
   -- With 0 tries it changes no trigger, because a statement on that table may be running.

@@ -78,7 +78,8 @@ export const SELECTING = String.raw`
       heir := first_one; known := '{}'; dropped := '{}';
       while heir.id is not null loop
         own := heir; earlier := '{}';
-        for later in select (select coalesce(jsonb_object_agg(c->>'slot', c->'name'), '{}') from jsonb_array_elements(layout::jsonb->'columns') as c)
+        for later in select (select coalesce(jsonb_object_agg(c->>'slot', c->'name'), '{}')
+            from jsonb_array_elements(layout::jsonb->'columns' || coalesce(layout::jsonb->'undecided', '[]')) as c)
           from unnest(told) where table_id = own.id
         loop
           known := (select coalesce(jsonb_object_agg(k.key, coalesce((select later->was.key from jsonb_each(earlier) as was where was.value = k.value), k.value)), '{}')
