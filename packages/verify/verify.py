@@ -28,6 +28,7 @@ import unicodedata
 from bisect import bisect_left
 from datetime import datetime, timedelta, timezone
 from types import SimpleNamespace as Record
+from urllib.parse import quote, unquote
 
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
@@ -947,7 +948,7 @@ class Numbers:
         if not any(self.counts.values()):
             return None
         has_start = hasattr(page, "at") or (page.since <= (page.began or 0) and not page.hasOlder)
-        gaps, ranges, prefix = [], [], page.prefix.decode(errors="replace")
+        gaps, ranges, prefix = [], [], widened(page.prefix)
         for log, runs in self.logs.items():
             ranges.append({"log": log, "first": runs[0][0], "last": runs[-1][1]})
             start = 1 if has_start and log.startswith(prefix) else runs[0][0]
@@ -2212,6 +2213,21 @@ def mishap_of(stream, error):
 QUESTION = ("map", "key", "prefix", "log", "table", "since", "until", "at")
 
 
+def widened(prefix):
+    """The number of each event begins with a zero, so `acme/0` covers the whole log `acme/`."""
+    return re.sub(r"/0\Z", "/", prefix.decode(errors="replace"))
+
+
+def log_prefix(name):
+    return quote(name, safe="!*'()") + "/"
+
+
+def log_name(prefix):
+    """A prefix that no name gives, such as `acme/eu/`, stays as it is."""
+    name = unquote(prefix[:-1])
+    return name if name.strip() and log_prefix(name) == prefix else prefix
+
+
 def full_name(table):
     """Capitals count also without quotes, so that no name fits two tables."""
     found = re.fullmatch(r'(?:([^".]+|"(?:[^"]|"")+")\.)?([^".]+|"(?:[^"]|"")+")', table)
@@ -2224,7 +2240,11 @@ def check_question(facts, asked):
     needs_map = asked and reading and reading.is_empty and ("key" in asked or "prefix" in asked or not reading.codecs)
     if needs_map and "map" not in asked:
         need(facts.map == "records", f"it shows nothing of the map {quoted(facts.map)}. If you mean that map, give --map")
-    if asked and hasattr(facts, "prefix"):
+    if "log" in asked and hasattr(facts, "prefix"):
+        is_log = facts.map == "records" and widened(facts.prefix) == log_prefix(asked["log"])
+        need(is_log, "the file answers another query: its log is not the one that you gave")
+        asked = {name: wanted for name, wanted in asked.items() if name != "log"}
+    elif asked and hasattr(facts, "prefix"):
         asked = {"prefix": b"", **asked}
     for name in ("table", "key") if asked and hasattr(facts, "table") else ():
         need(name in asked or not hasattr(facts, name), f"it is only about one {name}, and you asked for more")
@@ -2280,7 +2300,7 @@ def faults_of(facts, is_marked):
     for fault in numbering["faults"]:
         what = {"missing": "is missing" if fault["first"] == fault["last"] else "are missing",
                 "repeated": "is there twice", "changed": "was changed", "removed": "was removed"}[fault["type"]]
-        log = quoted(fault["log"]) if fault["log"] else "the log without a prefix"
+        log = quoted(log_name(fault["log"])) if fault["log"] else "the log without a prefix"
         sentences.append(visible(f"{range_text(fault, 'Event' if is_marked else 'Number')} of {log} {what}."))
     more = numbering["faultCount"] - len(sentences)
     return sentences + ([f"The number of further faults is {more:,}."] if more else [])
@@ -2633,7 +2653,7 @@ FLAGS = {
     "--key": ("key", lambda key: [key.encode()], "KEY",
               "demand that the proof is about this key; with --table, repeat it for each column"),
     "--prefix": ("prefix", str.encode, "TEXT", "demand that the file has this prefix"),
-    "--log": ("log", str, "NAME", "demand that the file is about this audit log"),
+    "--log": ("log", str, "NAME", "demand that the file is about this log"),
     "--table": ("table", str, "NAME", "demand that the file is about this table of the log, and with --key one row"),
     "--from": ("since", date, "TIME", "demand this first day in UTC, or this time; with --to, the default is the beginning"),
     "--to": ("until", end_date, "TIME", "demand that the period ends with this day, or before this time"),
@@ -2662,6 +2682,7 @@ def parse_options(arguments):
         (name, parse, *_), given = FLAGS[flag], given if equals else next(words, None)
         try:
             need(given is not None, "its value is missing")
+            need(given or name not in ("prefix", "log"), "it is empty. Give it a value, or leave it out")
             is_twice = name in values and name != "key" and name in (*QUESTION, "level", "policy")
             need(not is_twice, "it is given twice. One file answers one query")
             values[name] = values[name] + parse(given) if isinstance(values.get(name), list) else parse(given)

@@ -14,6 +14,7 @@ import { checkChoosers } from "./boot/choosers.js";
 import { usageError } from "./cli-error.js";
 import { pathOf, takesPath } from "./paths.js";
 import type { Value } from "./settings-file.js";
+import { keyPrefix, scopeText } from "./values.js";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -104,7 +105,9 @@ export function variableOf({ long = "" }: Option): string {
 
 /** A file of variables from Windows leaves a line end in each value. */
 function variable(env: Environment, option: Option): string | undefined {
-  return env[variableOf(option)]?.replace(/\r?\n?$/, "") || undefined;
+  const text = env[variableOf(option)]?.replace(/\r?\n?$/, "");
+  // An empty variable counts as unset, unless the command would then reach the data of everybody.
+  return text === "" && option.parseArg !== scopeText && option.parseArg !== keyPrefix ? undefined : text;
 }
 
 function parsed(option: Option, values: readonly Value[], where: string): unknown {

@@ -129,6 +129,12 @@ export function recordKey(text: string): string {
 /** Leaves room in a key for a hyphen and the line number. */
 const PREFIX_CHARS_MAX = KEY_CHARS_MAX - 16;
 
+/** The name of a log, or a prefix. An unset variable must not stand for all of them. */
+export function scopeText(text: string): string {
+  if (text !== "") return text;
+  throw new InvalidArgumentError("It is empty. Give it a value, or leave it out.");
+}
+
 export function keyPrefix(text: string): string {
   if (isName(text, PREFIX_CHARS_MAX)) return text;
   throw new InvalidArgumentError(`A prefix has ${nameRule(PREFIX_CHARS_MAX)}.`);

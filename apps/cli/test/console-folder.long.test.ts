@@ -150,7 +150,7 @@ test("a folder opens on its newest events, which stay whole on a phone and on a 
   await look("report");
   await click("Search");
   await page.getByText("The period is complete").waitFor({ state: "detached" });
-  expect(page.url()).toMatch(/#\/events\?caller=ada&prefix=acme%2F&until=2025-12-01/);
+  expect(page.url()).toMatch(/#\/events\?caller=ada&log=acme&until=2025-12-01/);
   await page.reload();
   await expect.poll(keys).toEqual(["acme/0000000011", "acme/0000000006", "acme/0000000001"]);
   await see("A tag or a caller filters only this list");

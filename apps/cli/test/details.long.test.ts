@@ -101,6 +101,8 @@ test("no changed text, withheld row, dropped notice or foreign notice passes as 
   const grace = { digests: [digests[3]] };
   const stranger = await opened(at("stranger"), { clock: () => clock.nowMs });
   for (let count = 0; count < 30; count++) await stranger.log("acme").append(count);
+  for (const log of [ledger.log("other"), ledger]) await log.append(1);
+  await ledger.append(1, { prefix: "acme/eu/" });
   const below = {
     noteErasure: (erased) => ledger.noteErasure(erased, { prefix: "acme/eu/" }),
     proof: ledger.proof.bind(ledger),
@@ -292,8 +294,8 @@ test("a mistake of the maker is an error before the first byte", async () => {
   await expect(acme.append({ "sealane:erased": digests })).rejects.toMatchObject(malformed("Only `noteErasure`"));
   expect(await acme.noteErasure({ digests: [] })).toEqual({ keys: [] });
   expect((await acme.append(1)).key).toBe("acme/0000000011");
-  await ledger.noteErasure({ digests });
-  expect(heard).toEqual([expect.stringContaining("a log without events")]);
+  await expect(ledger.noteErasure({ digests })).rejects.toThrow("never had an event");
+  expect(heard).toEqual([]);
 });
 
 test("users' text stays text on the terminal and in the CSV", async () => {

@@ -1,10 +1,12 @@
 /** Reports of a real ledger's events: from a program, from the command, and from the files. */
 import { cp, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { verify } from "@sealane/verify";
 import { expect, test } from "vitest";
 import { newFolder, opened, warnings } from "../../../packages/embedded/test/support.js";
 import { decide } from "../../../packages/receipt/src/page/audit/decide.js";
+import { verifyInPython } from "../../../packages/verify/test/python.js";
 import { command } from "./fake-io.js";
 
 test("after a restore has lost an event, each kind of report has no gap and no repeat", async () => {
@@ -30,7 +32,7 @@ test("after a restore has lost an event, each kind of report has no gap and no r
   const ledger = await opened(folder, { backup });
   const { serviceCertificate } = ledger;
   const file = await text(await ledger.report({ prefix: "acme/", record: true }));
-  await expect(ledger.report({ prefix: "acme" })).rejects.toThrow('give "acme/"');
+  await expect(ledger.report({ prefix: "acme" })).rejects.toThrow("separator");
   await ledger.close();
   const { facts, title } = await verify(file, { serviceCertificate });
   expect(title).toContain("events 1 to 4, without a gap");
@@ -53,11 +55,11 @@ test("after a restore has lost an event, each kind of report has no gap and no r
   });
   // Anyone can change the marks of a file without a signature.
   const unsigned = await verify(await readFile(out), { serviceCertificate });
-  expect(unsigned.title).toContain(': 4 changes of keys with the prefix "acme/"');
+  expect(unsigned.title).toContain(': 4 changes in the log "acme"');
   expect(unsigned.parts.map(({ text }) => text).join()).toContain("Nobody has signed which keys are events");
 });
 
-test("a report names its zone, and its maker hears of a misspelled prefix", async () => {
+test("a report names its zone, and the commands take the name of a log as it is", async () => {
   const folder = await newFolder();
   const ledger = await opened(folder);
   const heard = warnings();
@@ -69,10 +71,8 @@ test("a report names its zone, and its maker hears of a misspelled prefix", asyn
   expect((await decide(file, { carried })).claim).toContain("3 that only look like events");
   for (const timeZone of ["Berlin", "", 1])
     await expect(ledger.report({ timeZone })).rejects.toMatchObject({ code: "malformed" });
-  await text(await ledger.report({ prefix: "Müller/", record: true }));
-  expect(heard).toEqual([
-    expect.stringContaining('"Müller/", which no key has. `log` turns that name into "M%C3%BCller/"'),
-  ]);
+  await expect(ledger.report({ prefix: "Müller/" })).rejects.toMatchObject({ code: "not-found" });
+  await ledger.append("theirs", { prefix: "M%C3%BCller/eu/" });
   await ledger.close();
 
   const out = `${folder}.html`;
@@ -82,9 +82,20 @@ test("a report names its zone, and its maker hears of a misspelled prefix", asyn
     code: 2,
     err: expect.stringContaining("Europe/Berlin"),
   });
-  expect(await exported("--time-zone", "Europe/Berlin", "--prefix", "Beta/")).toMatchObject({
+  for (const [flag, text, code] of [
+    ["--prefix", "Beta/", 1],
+    ["--log", "Muller", 1],
+    ["--prefix", "", 2],
+    ["--log", "", 2],
+  ])
+    expect(await exported(flag, text), `${flag} ${text}`).toMatchObject({ code, out: [] });
+  expect(await exported("--time-zone", "Europe/Berlin", "--log", "Müller")).toMatchObject({
     code: 0,
-    err: expect.stringContaining("no key has this prefix"),
+    out: expect.arrayContaining([expect.stringContaining('event 1, without a gap, in the log "Müller"')]),
   });
+  const verifying = (name: string) => [out, "--service-cert", join(folder, "service.pem"), "--log", name];
+  const names = ["Müller", "Muller"];
+  expect(verifyInPython(names.map(verifying), folder).map(({ ok }) => ok)).toEqual([true, false]);
+  for (const [code, name] of names.entries()) expect((await command(["verify", ...verifying(name)])).code).toBe(code);
   expect(await readFile(out, "utf8")).toContain('"timeZone":"Europe/Berlin"');
 });

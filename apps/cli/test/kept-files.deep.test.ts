@@ -57,7 +57,7 @@ test("after a new key, a node or a ledger confirms a true file whole, and refuse
   await writeFile(at("false-absence"), await forge("absent", (proof) => Object.assign(proof, { key: "b/1" })));
   await writeFile(
     at("page"),
-    JSON.stringify(await client.call(`GET /changes?proof=true&proofVersion=1&prefix=a/1&${period}`)),
+    JSON.stringify(await client.call(`GET /changes?proof=true&proofVersion=1&prefix=a/&${period}`)),
   );
   await writeFile(at("false-prefix"), html(await forge("page", (each) => Object.assign(each, { prefix: "" }))));
 

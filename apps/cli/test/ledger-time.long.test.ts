@@ -60,7 +60,7 @@ test("a ledger whose time is ahead is reported, until a restore cuts the late en
     code: 1,
     out: expect.arrayContaining([expect.stringContaining(doubt)]),
   });
-  expect(await exporting("part.html", "--prefix", "a")).toMatchObject({ code: 1 });
+  expect(await exporting("part.html", "--prefix", "a-")).toMatchObject({ code: 1 });
   // Only the reader's clock can refute a file that a wrong clock has signed.
   const files = [
     [at("late.html"), "the service's clock said"],

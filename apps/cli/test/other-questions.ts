@@ -26,11 +26,12 @@ const NEVER_WRITTEN = 38;
 /** `of` gives the key for an id. The ids 17 and 18 have one prefix. Many kinds are typed alike. */
 const tens = (id) => `${Math.floor(id / 10)}`;
 const pair = (id) => [tens(id), id];
-const byTens = (id) => [tens(id), utf8Text.encode(tens(id))];
+const byTens = (id) => [`${tens(id)}-`, utf8Text.encode(`${tens(id)}-`)];
 const byFirst = (first) => (id) => [`["${tens(id)}"]`, tuple(first).encode([tens(id)])];
 const KINDS = {
-  plain: { key: utf8Text, of: String, typed: String, prefix: byTens },
-  text: { key: utf8Text, value: u64, of: (id) => `${id}0`, prefix: byTens },
+  plain: { key: utf8Text, of: (id) => `${tens(id)}-${id}`, typed: String, prefix: byTens },
+  plainNumber: { key: utf8Text, of: String, typed: String },
+  text: { key: utf8Text, value: u64, of: (id) => `${tens(id)}-${id}0`, prefix: byTens },
   integer: { key: integer, of: Number },
   negative: { key: integer, of: (id) => -300 * id },
   u64: { key: u64, value: u64, of: Number },

@@ -95,7 +95,7 @@ test("the client refuses a valid proof that answers another question", async () 
     for await (const { facts } of lying(undefined, query).pages(period)) if (facts !== undefined) return facts;
     return undefined;
   };
-  await expect(exported({ prefix: "a" })).rejects.toMatchObject(refused("prefix"));
+  await expect(exported({ prefix: "a/" })).rejects.toMatchObject(refused("prefix"));
   await expect(exported({ since: "2020-01-01T00:00:00Z" })).rejects.toMatchObject(refused("period"));
   expect(await exported({})).toMatchObject({ changes: 3 });
 });

@@ -25,11 +25,11 @@ export interface Answers {
   readonly history: Page<Change>;
   /** Takes `map`, and optionally `prefix`, `caller`, `since`, `until` and `next`. */
   readonly changes: Page<Transaction>;
-  /** Optionally takes `prefix`, `tag`, `caller`, `since`, `until` and `next`. Newest first. */
+  /** Optionally takes `log` or `prefix`, `tag`, `caller`, `since`, `until` and `next`. Newest first. */
   readonly events: Page<Event | Restore>;
   /** Takes `map`, `key` and `at`. */
   readonly proof: Evidence;
-  /** Takes `map`, and optionally `prefix`, `since` and `until`. */
+  /** Takes `map`, and optionally `log` or `prefix`, `since` and `until`. */
   readonly audit: Evidence;
   /** Takes `file`, a proof or a report in base64. */
   readonly kept: Omit<Evidence, "fileName" | "content">;

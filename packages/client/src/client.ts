@@ -53,7 +53,7 @@ import {
   refuseUnknown,
 } from "./known-options.js";
 import { type Log, logOf } from "./log.js";
-import { keysIn, requireWithin, warnOfEmptyPrefix } from "./prefix.js";
+import { keysIn, prefixIn, requireWithin } from "./prefix.js";
 import { putRecord, putRecords, removeRecord } from "./record-writes.js";
 import type {
   AppendedEvent,
@@ -191,8 +191,8 @@ export class ServiceClient implements RecordsClient {
 
   async *list(options: ListOptions = {}): AsyncGenerator<RecordAnswer, void, undefined> {
     refuseUnknown("list", options, OF_LIST);
-    warnOfEmptyPrefix("list", options);
-    const { prefix, after, order } = options;
+    const prefix = prefixIn("list", options);
+    const { after, order } = options;
     for (let next = after; ;) {
       const path = withQuery("/records", { prefix, after: next, order });
       const page = await this.#calls.get(path, this.#calls.values(parseRecordsPage), options);
@@ -240,8 +240,7 @@ export class ServiceClient implements RecordsClient {
 
   changes(options: ChangesOptions = {}): AsyncGenerator<RecordsChange, void, undefined> {
     refuseUnknown("changes", options, { prefix: ANY, ...OF_A_RANGE });
-    warnOfEmptyPrefix("changes", options);
-    const { prefix = "" } = options;
+    const prefix = prefixIn("changes", options);
     const path = withQuery("/changes", { prefix });
     return pages(
       path,
@@ -292,8 +291,8 @@ export class ServiceClient implements RecordsClient {
     return this.#calls.writes.run({ question, records: [], mayGather: false }, this.#calls.deadline(options));
   }
 
-  #events(options: EventsOptions, isLogKnown: boolean): AsyncGenerator<AppendedEvent, void, undefined> {
-    return eventsOf(this, options, isLogKnown, (path) =>
+  #events(options: EventsOptions, isHandle: boolean): AsyncGenerator<AppendedEvent, void, undefined> {
+    return eventsOf(this, options, isHandle, (path) =>
       this.#calls.get(path, this.#calls.values(parseEventsPage), options),
     );
   }

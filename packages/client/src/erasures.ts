@@ -6,14 +6,13 @@ import {
   type Erasure,
   erasureIn,
   erasureText,
-  eventKeyIn,
   isDate,
   NOTICE_DIGESTS_MAX,
 } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
 import { OF_A_CALL, refuseUnknown } from "./known-options.js";
+import { prefixIn } from "./prefix.js";
 import type { AppendOptions, Erasing } from "./records-client.js";
-import { warnOnce } from "./warn-once.js";
 
 const DIGEST = /^[0-9a-f]{64}$/;
 
@@ -25,12 +24,11 @@ export async function noteErasure(
   append: (text: string, options: AppendOptions) => Promise<{ readonly key: string }>,
 ): Promise<{ readonly keys: readonly string[] }> {
   refuseUnknown("noteErasure", options, { prefix: ANY, headers: ANY, ...OF_A_CALL });
+  prefixIn("noteErasure", options);
   const keys: string[] = [];
   // A notice has no id. A repeat must count for the events that came after the first call.
   for (const erasure of erasuresOf(erased, nowMs))
     keys.push((await append(erasureText(erasure), { ...options, tags: [ERASURE_TAG] })).key);
-  if (eventKeyIn(keys[0] ?? "")?.number === 1)
-    warnOnce("noteErasure has written to a log without events. A notice counts only for its own log, so name that");
   return { keys };
 }
 

@@ -6,8 +6,9 @@ import {
   erasureOf,
   FLAG,
   isDate,
-  otherEventText,
+  isKeyOfLog,
   type Known,
+  otherEventText,
   type parseAppendAnswer,
   type parseEventsPage,
 } from "@sealane/wire/internal";
@@ -15,7 +16,7 @@ import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";
 import { OF_A_CALL, refuseUnknown } from "./known-options.js";
-import { requireWithin, spellingAdvice, warnOfEmptyPrefix } from "./prefix.js";
+import { prefixIn, requireWithin } from "./prefix.js";
 import type { AppendedEvent, AppendOptions, EventsOptions } from "./records-client.js";
 import { withQuery } from "./requests.js";
 import { throwIfAborted } from "./waits.js";
@@ -36,14 +37,11 @@ const OF_EVENTS: Known<EventsOptions> = {
  */
 export function appendParts(options: AppendOptions): { readonly path: string; readonly members: string } {
   refuseUnknown("append", options, OF_APPEND);
-  const { prefix, id, tags = [] } = options;
-  textsIn({ prefix, id });
+  const prefix = prefixIn("append", options);
+  const { id, tags = [] } = options;
+  textsIn({ id });
   if (!Array.isArray(tags) || [...tags].some((tag) => typeof tag !== "string"))
     throw malformed('"tags" must be a list of texts');
-  if ("prefix" in options && !prefix)
-    warnOnce(
-      'append has got an empty "prefix", which stands for the log without a name. If you mean that, leave it out',
-    );
   // An unset variable would turn each repeat into a second event.
   if ("id" in options && id === undefined)
     throw malformed('append has got an undefined "id". For an event without an id, leave the option out');
@@ -79,15 +77,16 @@ export async function keyAppendedIn(
   throw new ClientError("bad-answer", `a node shows no record in transaction ${txId}`, { retryable: false });
 }
 
-/** @param isLogKnown - Whether the prefix cannot be a mistake, even if no event has it. */
+/** @param isHandle - Whether a name has given the prefix, which then cannot mean several logs. */
 export async function* eventsOf(
   client: Pick<Client, "history">,
   options: EventsOptions,
-  isLogKnown: boolean,
+  isHandle: boolean,
   pageAt: (path: string) => Promise<ReturnType<typeof parseEventsPage>>,
 ): AsyncGenerator<AppendedEvent, void, undefined> {
   refuseUnknown("events", options, OF_EVENTS);
-  const { caller, tag, prefix, from, to, newestFirst, limit = Number.POSITIVE_INFINITY, signal } = options;
+  const prefix = prefixIn("events", options);
+  const { caller, tag, from, to, newestFirst, limit = Number.POSITIVE_INFINITY, signal } = options;
   if (!(limit >= 0 && Math.floor(limit) === limit)) throw malformed('"limit" must be a whole number, at least 0');
   const { onRestore = warnOfRestore } = options;
   if (typeof onRestore !== "function") throw malformed('"onRestore" must be a function');
@@ -96,14 +95,13 @@ export async function* eventsOf(
     ...textsIn({ caller, tag, prefix, after: options.after }),
     ...{ since: from?.toISOString(), until: to?.toISOString(), order: newestFirst ? "descending" : undefined },
   };
-  warnOfEmptyPrefix("events", options);
   let most = Number.isFinite(limit) ? EVENTS_PAGE_MAX : FIRST_PAGE_EVENTS;
   for (let left = limit, { after } = options; left > 0; most = EVENTS_PAGE_MAX) {
     const path = withQuery("/events", { ...asked, after, limit: `${Math.min(left, most)}` });
     const page = await pageAt(path).catch(after === undefined ? explainNoEvents : undefined);
     const { events, next, restores = [] } = page;
-    if (page.isUnknownLog && !isLogKnown)
-      warnOnce(`no event has ever had the prefix ${JSON.stringify(prefix)}. ${spellingAdvice(prefix)}`);
+    if (page.isUnknownLog && page.sharesPrefix && !isHandle)
+      throw malformed('this "prefix" is only the start of other keys. Give the whole prefix of one log');
     const keys = events.map(({ key }) => key);
     requireWithin(prefix, keys);
     const passTo = (at: number): void => {
@@ -112,6 +110,8 @@ export async function* eventsOf(
     for (const [index, event] of events.entries()) {
       throwIfAborted(signal);
       passTo(index);
+      // A node of release 0.6.0 also lists the logs whose prefix begins with this one.
+      if (prefix !== undefined && !isKeyOfLog(event.key, prefix)) continue;
       // A notice of erasure would not fit the caller's schema.
       if (erasureOf(event.value) !== undefined) continue;
       left -= 1;
@@ -128,7 +128,6 @@ async function appendedValue(
   { key, txId }: Pick<AppendedEvent, "key" | "txId">,
   { signal, timeoutMs }: EventsOptions,
 ): Promise<unknown> {
-  warnOnce('code of an earlier release has changed or removed events. `events` marks each with "isChanged"');
   const { seqno } = parseTxId(txId);
   try {
     for await (const change of client.history(key, { from: seqno, to: seqno, signal, timeoutMs }))

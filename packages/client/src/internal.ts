@@ -6,7 +6,6 @@ export { type Lent, queryUntil } from "./follow/pool.js";
 export { headersFor } from "./naming.js";
 export { realClock } from "./node/real-clock.js";
 export { unfinished } from "./open-writes.js";
-export { spellingAdvice } from "./prefix.js";
 export { jsonText, valueGuard } from "./requests.js";
 export { type ResolvedSetting, resolveSetting } from "./setting/resolve.js";
 export { warned } from "./warn-once.js";

@@ -18,7 +18,7 @@ export const OF_GET = { consistency: CONSISTENCY, ...OF_A_CALL };
 export const OF_LIST = { prefix: ANY, after: ANY, order: ["ascending", "descending"], ...OF_A_CALL };
 export const OF_RECEIPT = { form: ["json", "cose"], claims: ANY, ...OF_TRUST, ...OF_A_CALL };
 export const OF_PROOF = { at: ANY, record: FLAG, callers: FLAG, ...OF_TRUST, ...OF_A_CALL };
-export const OF_REPORT: Known<ReportOptions> = {
+export const OF_REPORT: Known<Omit<ReportOptions, symbol>> = {
   ...{ from: ANY, to: ANY, prefix: ANY, title: ANY, issuer: ANY, timeZone: ANY, record: FLAG, callers: FLAG },
   ...{ details: ANY, endpoint: ANY, checkpoints: ANY, onPage: ANY, ...OF_TRUST, ...OF_A_CALL },
 };

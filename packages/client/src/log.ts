@@ -1,11 +1,11 @@
 /** The handle of one log. Nothing that its user passes can lead to another one. */
 import { fieldsOf } from "@sealane/wire";
-import { KEY_CHARS_MAX } from "@sealane/wire/api";
+import { isKeyOfLog } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
+import { prefixOfName } from "./prefix.js";
 import type { RecordsClient } from "./records-client.js";
+import { OF_LOG } from "./report/options.js";
 
-/** A key also has a slash, ten digits, and after a restore a mark of nine characters. */
-const NAME_CHARS_MAX = KEY_CHARS_MAX - 20;
 /** Each of these can reach other records, or the names of all users. */
 const FOREIGN = ["prefix", "endpoint", "callers"];
 
@@ -16,23 +16,21 @@ export function logOf(
   client: Pick<Required<RecordsClient>, "append" | "events" | "noteErasure" | "report" | "proof">,
   name: string,
 ): Log {
-  if (typeof name !== "string" || name.trim() === "" || /\p{Cs}/u.test(name))
-    throw malformed("the name of a log is a text that is not empty, such as the id of a tenant");
-  const prefix = `${encodeURIComponent(name)}/`;
-  if (prefix.length > NAME_CHARS_MAX + 1)
-    throw malformed(`the name of a log has at most ${NAME_CHARS_MAX} characters after encodeURIComponent. Use an id`);
+  const prefix = prefixOfName(name);
 
   function own<Options extends object>(options: Options): Options {
     // A copy would hide the mistake from the call's own check.
     if (Object.prototype.toString.call(options) !== "[object Object]")
       throw malformed("a log takes its options as a plain object");
-    const foreign = FOREIGN.find((option) => fieldsOf(options)[option] !== undefined);
+    const foreign = FOREIGN.find(
+      (option) => option in options && (option === "prefix" || fieldsOf(options)[option] !== undefined),
+    );
     if (foreign !== undefined) throw malformed(`a log has no option "${foreign}"`);
     return { ...options };
   }
 
   function ownKey(key: unknown, what: string): string {
-    if (typeof key === "string" && key.startsWith(prefix)) return key;
+    if (typeof key === "string" && isKeyOfLog(key, prefix)) return key;
     throw malformed(`${what} must be the key of an event of this log`);
   }
 
@@ -44,7 +42,7 @@ export function logOf(
       yield* client.events({ ...rest, after: after === undefined ? undefined : ownKey(after, '"after"'), prefix });
     },
     noteErasure: async (erased, options = {}) => client.noteErasure(erased, { ...own(options), prefix }),
-    report: async (options = {}) => client.report({ ...own(options), prefix }),
+    report: async (options = {}) => client.report({ ...own(options), [OF_LOG]: prefix }),
     proof: async (key, options = {}) => client.proof(ownKey(key, "the subject of a proof"), own(options)),
   };
 }

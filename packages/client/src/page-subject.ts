@@ -2,7 +2,7 @@
 import { looksLikeEvent, RECORDS_MAP, typedBytes } from "@sealane/verify/internal";
 import type { ProvenChange } from "@sealane/verify/parts";
 import { equalBytes, fieldsOf, fromBase64, utf8 } from "@sealane/wire";
-import { eventKeyIn } from "@sealane/wire/internal";
+import { eventKeyIn, logCoveredBy, sharedPrefixText } from "@sealane/wire/internal";
 import type { CallOptions } from "./call-options.js";
 import { ClientError, malformed } from "./errors.js";
 import type { Client } from "./interface.js";
@@ -52,9 +52,9 @@ function keepsPrefix(own: Uint8Array, asked: string): boolean {
 }
 
 /**
- * The prefix `shop-1` would show the events of `shop-10/`. The error names no log of that kind,
- * because it may reach the customer who has asked.
- * @throws {ClientError} `malformed`.
+ * The prefix `shop-` would show the events of `shop-10/`, and that of the log `acme/` those of
+ * `acme/eu/`. The error names no such log, because it may reach the customer who has asked.
+ * @throws {ClientError} `malformed`, `conflict`.
  */
 export async function refuseOtherLogs(
   client: Client,
@@ -62,14 +62,21 @@ export async function refuseOtherLogs(
   changes: readonly ProvenChange[],
   call: CallOptions,
 ): Promise<void> {
-  if (prefix === "" || prefix.endsWith("/")) return;
+  if (prefix === "") return;
+  const own = logCoveredBy(prefix);
   const logs = new Set(changes.map(({ key }) => (looksLikeEvent(key) ? eventKeyIn(key)?.log : undefined)));
   for (const log of logs) {
-    if (log === undefined || !log.startsWith(prefix) || !(await isLog(client, log, call))) continue;
-    const exists = await isLog(client, `${prefix}/`, call);
-    const advice = exists ? `For one log, give "${prefix}/"` : "Give a log's whole name, with its slash";
-    throw malformed(`this prefix would show every log whose name begins so. ${advice}`);
+    if (log === undefined || log === own || !log.startsWith(prefix) || !(await isLog(client, log, call))) continue;
+    if (own === undefined)
+      throw malformed("this prefix would show every log whose name begins so. Give a log's whole name, with `log`");
+    // A prefix that is no log itself, such as `customers/`, can only mean all logs below it.
+    if (await isLog(client, own, call)) throw sharedPrefix(prefix);
+    return;
   }
+}
+
+export function sharedPrefix(prefix: string): ClientError {
+  return new ClientError("conflict", sharedPrefixText(prefix), { retryable: false });
 }
 
 /** An ordinary record can have a key like that of an event, so this asks the ledger. */

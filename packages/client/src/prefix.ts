@@ -2,25 +2,33 @@
  * Keeps the data of one prefix apart from that of all others. A prefix often stands for a customer,
  * who gets the answer as it is. So no error here names a key or a prefix that was not asked for.
  */
+import { KEY_CHARS_MAX } from "@sealane/wire/api";
+import { prefixOfLog } from "@sealane/wire/internal";
 import { malformed } from "./errors.js";
-import { warnOnce } from "./warn-once.js";
 
-type Prefixed = { readonly prefix?: string | undefined };
+/** A key also has a slash, ten digits, and after a restore a mark of nine characters. */
+const NAME_CHARS_MAX = KEY_CHARS_MAX - 20;
 
 /**
- * An unset variable gives `prefix: undefined` or `prefix: ""`. A program may also mean all keys
- * with that, so this only warns.
+ * An unset variable gives `prefix: undefined` or `prefix: ""`, which must not stand for all keys.
+ * @throws {ClientError} `malformed`.
  */
-export function warnOfEmptyPrefix(call: string, options: Prefixed): void {
-  const isEmpty = typeof options === "object" && "prefix" in options && !options.prefix;
-  if (isEmpty) warnOnce(`${call} has got an empty "prefix", which stands for all keys. If you mean that, leave it out`);
+export function prefixIn(call: string, options: { readonly prefix?: string | undefined }): string | undefined {
+  if (!("prefix" in options)) return undefined;
+  const { prefix = "" } = options;
+  if (typeof prefix !== "string") throw malformed('"prefix" must be a text');
+  if (prefix === "") throw malformed(`${call} has got an empty "prefix". If you mean no prefix, leave the option out`);
+  return prefix;
 }
 
-/** For a prefix that nothing has. People type the name of a log as they know it. */
-export function spellingAdvice(prefix = ""): string {
-  const isName = prefix.endsWith("/") && !/%|\p{Cs}/u.test(prefix);
-  const ofHandle = isName ? `${encodeURIComponent(prefix.slice(0, -1))}/` : prefix;
-  return ofHandle === prefix ? "Check its spelling" : `\`log\` turns that name into "${ofHandle}"`;
+/** @throws {ClientError} `malformed`. */
+export function prefixOfName(name: unknown): string {
+  const prefix = prefixOfLog(name);
+  if (prefix === undefined)
+    throw malformed("the name of a log is a text that is not empty, such as the id of a tenant");
+  if (prefix.length > NAME_CHARS_MAX + 1)
+    throw malformed(`the name of a log has at most ${NAME_CHARS_MAX} characters after encodeURIComponent. Use an id`);
+  return prefix;
 }
 
 /**

@@ -25,7 +25,7 @@ import {
 } from "@sealane/verify/parts";
 import { errorCode, fieldsOf, WireError } from "@sealane/wire";
 import { type KeyHistoryPage, parseKeyHistoryPage, writeJson } from "@sealane/wire/api";
-import { ANY, FLAG } from "@sealane/wire/internal";
+import { ANY, endsInName, FLAG, NEEDS_SEPARATOR } from "@sealane/wire/internal";
 import { Auditor } from "./auditor.js";
 import { type CallOptions, callOptionsOf } from "./call-options.js";
 import { systemClock } from "./clock.js";
@@ -52,7 +52,7 @@ import {
   trustOf,
 } from "./past.js";
 import { endOfPeriod } from "./period-end.js";
-import { warnOfEmptyPrefix } from "./prefix.js";
+import { prefixIn } from "./prefix.js";
 import { serviceReference } from "./reference.js";
 
 export type { At, ExportFacts, ProofFacts, ProvenChange, StateFacts, Subject, VerifiedProof };
@@ -75,8 +75,8 @@ export interface ExportOptions extends CallOptions {
   /** The first time that is not part of the period. */
   readonly until: Date;
   /**
-   * Only records whose keys begin with this text. That of a log needs its slash. An endpoint gets
-   * it as a parameter, and must pass it on.
+   * Only records whose keys begin with this text. It ends with a separator, such as a slash. An
+   * endpoint gets it as a parameter, and must pass it on.
    */
   readonly prefix?: string | undefined;
   /** The path of an application's `changes` endpoint. Default: that of the records. */
@@ -213,9 +213,10 @@ export class Proofs {
     asked: Omit<ExportOptions, "since" | "until">,
     wholeMap?: string,
   ): AsyncGenerator<ExportPage<Facts>, void> {
-    const { prefix, endpoint, record, ...options } = asked;
+    const { endpoint, record, ...options } = asked;
     const call = callOptionsOf(options);
-    warnOfEmptyPrefix("at" in times ? "a state" : "an export", asked);
+    const prefix = prefixIn("at" in times ? "a state" : "a report", asked);
+    if (endpoint === undefined && endsInName(prefix ?? "")) throw malformed(NEEDS_SEPARATOR);
     const path = endpointPath(endpoint ?? "/changes");
     for (let cursor: string | undefined; ;) {
       const query = { ...times, prefix, cursor };
@@ -224,7 +225,8 @@ export class Proofs {
       const page = writeJson(answer);
       const changes = await check.add(page).catch(refuse);
       const own = new TextDecoder().decode(requireAsked(answer, { times, endpoint, prefix, wholeMap }));
-      await refuseOtherLogs(this.#client, own, changes, call);
+      // Stored bytes repeat the query of a kept file, whatever that has shown.
+      if (!path.includes("prefix64=")) await refuseOtherLogs(this.#client, own, changes, call);
       if (check.cursor === null) {
         const facts = await check.end().catch(refuse);
         if (record === true && facts.statement === undefined) throw notRecorded();

@@ -46,7 +46,7 @@ export interface RecordsClient<Input = unknown, Output = Input> extends ProvingC
    *
    * The notice is an event of that log, and takes a number. The schema does not check it. `events`
    * skips it, but reports, `get`, `list` and `changes` show it. It counts only for exactly that
-   * log, even if one report covers several logs.
+   * log, even if one report covers several logs. It fails with `conflict` if that has no event.
    * @returns the keys of the notices. Each has up to 1,000 digests, and `timeoutMs` counts for
    * each.
    * @example
@@ -54,9 +54,10 @@ export interface RecordsClient<Input = unknown, Output = Input> extends ProvingC
    */
   noteErasure?(erased: Erased, options?: ErasureOptions): Promise<{ readonly keys: readonly string[] }>;
   /**
-   * Returns a handle for the log with this name, such as that of one tenant. The handle can reach
-   * no other log. Names are the same only if their code points are. Each client that `connect` or
-   * `open` returns has this method.
+   * Returns a handle for the log with this name, such as that of one tenant. The handle reaches
+   * nothing but that log's events, and its report fails with `not-found` if it never had one. Names
+   * are the same only if their code points are. Each client that `connect` or `open` returns has
+   * this method.
    * @throws {ClientError} `malformed` for a name that is missing, empty or very long.
    * @example
    * await ledger.log(session.tenant).append({ action: "invoice.paid" }, { tags: ["invoice:17"] });
@@ -99,7 +100,7 @@ export type BatchRecord<Value = unknown> =
   | { readonly key: string; readonly remove: true; readonly if?: string | undefined };
 
 export interface AppendOptions extends CallOptions {
-  /** Names a log with numbers of its own, such as `acme/`. It ends with a slash. */
+  /** The stored form of a log's name, such as `acme/`. Prefer `log(name)`. */
   readonly prefix?: string | undefined;
   /**
    * Up to 16 texts by which `events` finds the event, such as `invoice:17`. The ledger keeps only
@@ -145,7 +146,7 @@ export interface EventsOptions extends Omit<CallOptions, "as"> {
   readonly caller?: string | undefined;
   /** Only the events with this tag. Together with `caller`, the call reads all of those. */
   readonly tag?: string | undefined;
-  /** Only the events whose keys begin so. It ends with a slash. For all logs, leave it out. */
+  /** Only the log with exactly this prefix, such as `acme/eu/`. For all logs, leave it out. */
   readonly prefix?: string | undefined;
   readonly from?: Date | undefined;
   /** The first time that is not part of the period. */

@@ -4,7 +4,7 @@ import { fromUtf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { all, newFolder, opened, seeds, temporary } from "./support.js";
 
-const PREFIXES = ["", "shop-1/", "shop-10/", "shop-1/eu/", `${"𝒜".repeat(245)}/`];
+const PREFIXES = ["", "shop-1/", "shop-10/", "shop-1/eu/", `${"𝒜".repeat(243)}/a/`];
 const CALLERS = ["ada", "ada@example.org", "null", "𝒜".repeat(256)];
 const TAGS = ["invoice:17", "invoice:170", "ada", "Zoë 𝒜"];
 const START = Date.UTC(2030, 0, 1);
@@ -39,7 +39,7 @@ test.each(seeds(4))("each question gets what a filter of all events gives, and s
     const [prefix, caller, tag] = [PREFIXES, CALLERS, TAGS].map((list) => maybe(random.pick(list)));
     const [after, limit, newestFirst] = [maybe(random.pick(model).key), maybe(random.below(20)), random.chance(0.5)];
     const isReported = ({ key, time }) =>
-      key.startsWith(prefix ?? "") && !(new Date(time) < from) && new Date(time) < to;
+      (!prefix || key.slice(0, -10) === prefix) && !(new Date(time) < from) && new Date(time) < to;
     const ordered = newestFirst ? model.toReversed() : model;
     const expected = ordered
       .slice(ordered.findIndex(({ key }) => key === after) + 1)
@@ -51,7 +51,9 @@ test.each(seeds(4))("each question gets what a filter of all events gives, and s
     );
     if (round % 25 !== 0) continue;
     const proven = [];
-    await all(await ledger.report({ ...log, from, to, onPage: ({ changes }) => proven.push(...changes) }));
+    const source =
+      prefix === "shop-1/" ? ledger.log("shop-1") : { report: (asked) => ledger.report({ ...log, ...asked }) };
+    await all(await source.report({ from, to, onPage: ({ changes }) => proven.push(...changes) }));
     expect(new Map(proven.map(({ key, time }) => [fromUtf8(key), time]))).toEqual(
       new Map(model.filter(isReported).map(({ key, time }) => [key, Date.parse(time)])),
     );
@@ -85,10 +87,9 @@ test("the report of a log needs its slash, so that it shows no other customer", 
   await ledger.put(keyOf(1, "note-1/"), "no event");
   now += 60_000;
   const asked = { to: new Date(START + 1), onPage() {} };
-  await expect(ledger.report({ ...asked, prefix: "shop-1" })).rejects.toThrow('"shop-1/"');
-  // This customer has no event yet.
+  await expect(ledger.report({ ...asked, prefix: "shop-1" })).rejects.toThrow("separator");
   for (const endpoint of [undefined, "/node/maps/records/changes"])
-    await expect(ledger.report({ ...asked, prefix: "shop-2", endpoint })).rejects.toThrow("a log's whole name");
+    await expect(ledger.report({ ...asked, prefix: "shop-", endpoint })).rejects.toThrow("a log's whole name");
   expect(await new Response(await ledger.report({ ...asked, prefix: "note-" })).text()).toContain("note-1/");
 });
 
@@ -284,7 +285,8 @@ test.each(seeds(3))("a log's report skips other logs, and misses no record with 
   const random = new SeededRandom(seed);
   let now = START;
   const ledger = await temporary({ gather: true, clock: () => now });
-  const logs = ["a/", "a/eu/", "b/"];
+  const logs = ["a/us/", "a/eu/", "b/"];
+  for (const prefix of logs) await ledger.append(0, { prefix });
   for (let round = 0; round < 150; round++, now += random.below(2)) {
     const prefix = random.chance(0.2) ? random.pick(logs) : "others/";
     const key = `${prefix}note`;
@@ -309,7 +311,7 @@ test.each(seeds(3))("a log's report skips other logs, and misses no record with 
     return proven.map(({ key, txId }) => [fromUtf8(key), txId]);
   };
   for (let round = 0; round < 8; round++) {
-    const [first, prefix] = [START + random.below(end - START), random.pick(logs)];
+    const [first, prefix] = [START + random.below(end - START), random.pick([...logs, "a/"])];
     const period = {
       from: new Date(round === 0 ? 0 : first),
       to: new Date(round < 2 ? end : first + 1 + random.below(40)),

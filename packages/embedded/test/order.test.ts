@@ -120,7 +120,7 @@ test.each(seeds(4))("appends that nothing awaits keep the order of their calls: 
     calls.push(
       ledger
         .append(event, { prefix: random.pick(["a/", "b/"]), ...given, headers, ...own })
-        .catch(({ code }) => expect([kind, code]).toEqual(["refused", "malformed"])),
+        .catch(({ code }) => expect(`${kind} ${code}`).toMatch(/^(refused malformed|id conflict)$/)),
     );
     if (kind !== "refused" && !(kind === "id" && expected.some((each) => each.kind === kind)))
       expected.push({ kind, n: event.n, caller: given.as });

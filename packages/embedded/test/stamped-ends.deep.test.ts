@@ -25,19 +25,19 @@ async function setUp() {
   return { folder, options, ledger, real, check, log: localLog(join(folder, "log")) };
 }
 
-test.each([{}, { prefix: "a" }])(
+test.each([{}, { prefix: "a-" }])(
   "an old copy gets no time stamp for its end, and an absent key and a quiet period do: %j",
   async (keys) => {
     const { folder, options, ledger: first, real, check, log } = await setUp();
     const from = new Date();
-    await first.put("a", 1);
+    await first.put("a-", 1);
     await first.close();
     const [{ size }] = await listTimestamps(log);
     for (const name of ["copy", "stale"]) await cp(folder, `${folder}-${name}`, { recursive: true });
     const ledger = await opened(folder, options);
-    await ledger.put("a", 2);
+    await ledger.put("a-", 2);
     const to = new Date(Date.now() + 1);
-    for (const [key, how] of [["b"], ["b", { record: true }], ["a", { at: to }]])
+    for (const [key, how] of [["b"], ["b", { record: true }], ["a-", { at: to }]])
       expect((await check((await ledger.proof(key, how)).proof)).result).toBe("proven");
     expect(await check(await ledger.report({ from: to, ...keys }))).toMatchObject({
       result: "proven",
@@ -54,7 +54,7 @@ test.each([{}, { prefix: "a" }])(
       });
     expect(heard).toEqual(Array(2).fill(expect.stringContaining("will not pass")));
 
-    const stale = (await (await opened(`${folder}-stale`, options)).proof("a")).proof;
+    const stale = (await (await opened(`${folder}-stale`, options)).proof("a-")).proof;
     const demands = { serviceCertificate: ledger.serviceCertificate, timestamps: { authority: real } };
     expect((await verify(stale, demands)).result).toBe("proven");
     expect((await verify(stale, { ...demands, asked: { at: to.getTime() } })).result).toBe("limited");

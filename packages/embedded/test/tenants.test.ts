@@ -1,14 +1,15 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Proofs } from "@sealane/client";
+import { followToWebhook } from "@sealane/client/follow";
 import { json, map, utf8Text } from "@sealane/kv";
 import { changes, defineApp, everyone, write } from "@sealane/node/app";
 import { exportFromLedger } from "@sealane/operate";
 import { verify } from "@sealane/verify";
-import { fromBase64 } from "@sealane/wire";
+import { fromBase64, fromUtf8 } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { LedgerSecrets } from "../../ledger/src/index.js";
-import { all, newFolder, opened, seeds, temporary, warnings } from "./support.js";
+import { all, newFolder, opened, seeds, temporary } from "./support.js";
 import { namesIn, tryTenants } from "./tenants.js";
 
 test.each(seeds(1))("a tenant gets no key, value or caller of another (seed %i)", (seed) => tryTenants(seed, 40));
@@ -70,59 +71,154 @@ test("an endpoint may put a part of its own before the prefix, but no part of a 
   await expect(ledger.report({ to, prefix: "acme/", endpoint: "/in/not-" })).rejects.toThrow("ignores or changes");
 });
 
-test("a report with a prefix has no users, and says so", async () => {
+test("a report with a prefix refuses to show the users", async () => {
   const { ledger, leave } = await atStart();
   await ledger.append(1, { prefix: "acme/" });
   leave();
   const { serviceCertificate } = ledger;
-  const heard = warnings();
   const callersOf = async (options) =>
     (await verify(await ledger.report({ ...options, to }), { serviceCertificate })).facts.callers;
-  expect(await callersOf({ callers: true, prefix: "acme/" })).toBeUndefined();
+  await expect(callersOf({ callers: true, prefix: "acme/" })).rejects.toThrow("all users");
   expect(await callersOf({ callers: true })).toBeDefined();
-  expect(heard).toEqual([expect.stringContaining("has no roles")]);
 });
 
 test("an export from the files of a ledger shows no other log either", async () => {
   const folder = await newFolder();
   const ledger = await opened(folder);
-  for (const prefix of ["shop-1/", "shop-10/"]) await ledger.append(1, { prefix });
+  for (const prefix of ["shop-1/", "shop-10/", "shop-10/eu/"]) await ledger.append(1, { prefix });
   await ledger.put("note-1/0000000001", "no event");
   await ledger.close();
-  warnings();
   const { serviceCertificate } = ledger;
   const { ledgerSecrets } = JSON.parse(await readFile(join(folder, "node.private.json"), "utf8"));
   const secrets = new LedgerSecrets(ledgerSecrets.map(({ from, key }) => ({ from, key: fromBase64(key) })));
   const exported = (asked) =>
     all(exportFromLedger({ ledger: folder, secrets, serviceCertificate, since: new Date(0), ...asked }));
-  await expect(exported({ prefix: "shop-1" })).rejects.toThrow("every log");
-  const counts = [{ prefix: "shop-1/" }, { prefix: "note-" }, { prefix: "" }].map(
+  const refusals = { "shop-": "every log", note: "separator", "": "empty", "shop-10/": "other keys" };
+  for (const [prefix, why] of Object.entries(refusals)) await expect(exported({ prefix })).rejects.toThrow(why);
+  const counts = [{ prefix: "shop-1/" }, { prefix: "note-" }, { prefix: "shop-10/0" }, {}].map(
     async (asked) => (await exported(asked))[0],
   );
-  expect((await Promise.all(counts)).map(({ changes }) => changes.length)).toEqual([1, 1, 3]);
+  expect((await Promise.all(counts)).map(({ changes }) => changes.length)).toEqual([1, 1, 1, 4]);
 });
 
-test("an empty prefix stands for all keys, and causes a warning", async () => {
+test.each(["", undefined])("the prefix %j is refused by every call", async (prefix) => {
   const { ledger, leave } = await atStart();
-  const heard = warnings();
   await ledger.append(1, { prefix: "acme/" });
   leave();
-  const calls = {
-    list: (options) => all(ledger.list(options)),
-    changes: (options) => all(ledger.changes(options)),
-    events: (options) => all(ledger.events(options)),
-    "an export": async (options) => [await new Response(await ledger.report({ ...options, to })).text()],
-    "a state": (options) => all(new Proofs(ledger).state({ ...options, at: to })),
-  };
-  for (const [index, [name, call]] of Object.entries(calls).entries()) {
-    await call({});
-    expect(heard).toEqual([]);
-    expect(JSON.stringify(await call({ prefix: index % 2 === 0 ? "" : undefined }))).toContain("acme/0000000001");
-    expect(heard.splice(0)).toEqual([expect.stringContaining(`${name} has got an empty`)]);
+  const { serviceCertificate } = ledger;
+  const hook = { serviceCertificate, url: "http://127.0.0.1:1", secret: "", cursor: "unused" };
+  for (const call of [
+    () => all(ledger.list({ prefix })),
+    () => all(ledger.changes({ prefix })),
+    () => all(ledger.events({ prefix })),
+    () => ledger.append(2, { prefix }),
+    () => ledger.noteErasure({ before: to }, { prefix }),
+    () => ledger.report({ prefix, to }),
+    () => all(new Proofs(ledger).state({ prefix, at: to })),
+    () => all(new Proofs(ledger).pages({ prefix, since: new Date(0), until: to })),
+    () => followToWebhook(ledger, { ...hook, prefix }),
+    () => followToWebhook(ledger, { ...hook, log: prefix }),
+  ])
+    await expect(async () => call(), `${call}`).rejects.toThrow("empty");
+  expect(await all(ledger.list())).toHaveLength(1);
+});
+
+test("an empty parameter is refused by every route", async () => {
+  const { ledger } = await atStart();
+  const routes = ["GET /records", "GET /node/maps/records", "GET /node/maps/records/changes"];
+  const ofLogs = ["GET /changes", "GET /events", "GET /events/own/2.1", "POST /events"];
+  for (const route of [...routes, ...ofLogs]) {
+    for (const name of ofLogs.includes(route) ? ["prefix", "log"] : ["prefix"]) {
+      const request = { query: { [name]: "" }, body: route.startsWith("POST") ? { value: 1 } : undefined };
+      await expect(ledger.call(route, request), route).rejects.toThrow(`"${name}" is empty`);
+    }
   }
 });
 
-test("an auditor who asks only for a period is told to ask for the tenant's prefix too", async () => {
+async function keysIn(source, options = {}): Promise<string[]> {
+  const keys = [];
+  const onPage = ({ changes }) => keys.push(...changes.map(({ key }) => fromUtf8(key)));
+  await all(await source.report({ to, onPage, ...options }));
+  return keys;
+}
+
+test("a report of records needs a prefix that ends with a separator, and that a key has", async () => {
+  const { ledger, leave } = await atStart();
+  await ledger.putMany(Object.entries({ "acme/1": 1, "acme-eu/1": 2 }));
+  leave();
+  for (const endpoint of [undefined, "/changes", "/node/maps/records/changes?codecs=true"])
+    await expect(keysIn(ledger, { prefix: "acme", endpoint })).rejects.toThrow("separator");
+  await expect(all(new Proofs(ledger).state({ prefix: "acme", at: to }))).rejects.toThrow("separator");
+  await expect(keysIn(ledger, { prefix: "acmee/" })).rejects.toMatchObject({ code: "not-found" });
+  expect(await keysIn(ledger, { prefix: "acme/" })).toEqual(["acme/1"]);
+});
+
+test.each([
+  ["a nested log", (ledger) => ledger.append("theirs", { prefix: "acme/eu/" })],
+  ["a record", (ledger) => ledger.put("acme/notes", "theirs")],
+  ["a removed record", (ledger) => ledger.put("acme/notes", "theirs").then(() => ledger.remove("acme/notes"))],
+])("a log reaches nothing of %s with its prefix", async (_, write) => {
+  const { ledger, leave } = await atStart();
+  const log = ledger.log("acme");
+  const first = await log.append("ours", { tags: ["t"] });
+  await write(ledger);
+  const own = [first.key, (await log.append("ours")).key];
+  leave();
+  expect((await all(log.events())).map(({ key }) => key)).toEqual(own);
+  expect((await ledger.call("GET /events", { query: { log: "acme" } })).events.map(({ key }) => key)).toEqual(own);
+  expect(JSON.stringify(await ledger.call("GET /changes", { query: { log: "acme" } }))).not.toMatch(/theirs|notes/);
+  expect(await keysIn(log)).toEqual(own);
+  for (const key of ["acme/eu/0000000001", "acme/notes"]) await expect(log.proof(key)).rejects.toThrow("this log");
+
+  const check = async (asked) =>
+    verify(await log.report({ to, record: true }), { serviceCertificate: ledger.serviceCertificate, asked });
+  const title = expect.stringContaining('events 1 to 2, without a gap, in the log "acme"');
+  expect(await check({ log: "acme" })).toMatchObject({ result: "proven", title });
+  for (const asked of [{ log: "acm" }, { prefix: "acme/" }]) expect((await check(asked)).result).toBe("refused");
+});
+
+test("a nested log is read by its whole prefix, and never comes with another one", async () => {
+  const { ledger, leave } = await atStart();
+  for (const prefix of ["acme/", "acme/eu/", "shop/", "shop/007/", "only/eu/"]) await ledger.append(1, { prefix });
+  leave();
+  expect(await all(ledger.events({ prefix: "acme/eu/" }))).toMatchObject([{ key: "acme/eu/0000000001" }]);
+  expect(await keysIn(ledger, { prefix: "acme/eu/" })).toEqual(["acme/eu/0000000001"]);
+  await expect(keysIn(ledger, { prefix: "acme/" })).rejects.toMatchObject({ code: "conflict" });
+  await expect(keysIn(ledger.log("shop"))).rejects.toMatchObject({ code: "conflict" });
+  const query = { log: "shop", proof: "true", since: new Date(0).toISOString(), until: to.toISOString() };
+  await expect(ledger.call("GET /changes", { query })).rejects.toMatchObject({ code: "conflict" });
+  await expect(all(ledger.events({ prefix: "only/" }))).rejects.toThrow("whole prefix");
+  expect(await all(ledger.log("only").events())).toEqual([]);
+});
+
+test("a log has one name, which people type and read as it is", async () => {
+  const { ledger, leave } = await atStart();
+  const name = "Müller GmbH";
+  await ledger.log(name).append(1);
+  const post = (query) => ledger.call("POST /events", { query, body: { value: 2 } });
+  expect((await post({ log: name })).key).toBe("M%C3%BCller%20GmbH/0000000002");
+  await expect(post({ prefix: `${name}/` })).rejects.toThrow("name of the log");
+  await expect(all(ledger.events({ prefix: `${name}/` }))).rejects.toThrow("name of the log");
+  leave();
+  for (const period of [{ to }, { from: to, to: new Date(START + 2) }]) {
+    const checks = { serviceCertificate: ledger.serviceCertificate, asked: { log: name } };
+    const { result, title, fields } = await verify(await ledger.log(name).report(period), checks);
+    expect([result, title]).toEqual(["proven", expect.stringContaining(`in the log "${name}"`)]);
+    expect(JSON.stringify(fields)).not.toContain("%C3");
+  }
+});
+
+test("a log that never had an event has no report, and takes no notice of erasure", async () => {
+  const { ledger, leave } = await atStart();
+  await ledger.log("acme").append(1);
+  await ledger.put("acne/notes", 1);
+  leave();
+  await expect(ledger.log("acne").report({ to })).rejects.toMatchObject({ code: "not-found" });
+  for (const source of [ledger, ledger.log("acne")])
+    await expect(source.noteErasure({ before: to })).rejects.toThrow("never had an event");
+});
+
+test("an auditor who asks only for a period is told to ask for the tenant's log too", async () => {
   const { ledger, leave } = await atStart();
   await ledger.log("acme").append(1);
   leave();
@@ -130,6 +226,9 @@ test("an auditor who asks only for a period is told to ask for the tenant's pref
   const check = async (asked) =>
     verify(await ledger.log("acme").report({ from, to }), { serviceCertificate: ledger.serviceCertificate, asked });
   const refused = await check({ since: START });
-  expect([refused.result, refused.error.message]).toEqual(["refused", expect.stringContaining("ask for that prefix")]);
+  expect([refused.result, refused.error.message]).toEqual([
+    "refused",
+    expect.stringContaining('ask for the log "acme"'),
+  ]);
   expect((await check({ since: START, prefix: "acme/" })).result).toBe("proven");
 });

@@ -151,7 +151,10 @@ export async function tryTenants(seed: number, questions: number, options = {}):
     const secrets = others.flatMap((each) => [...each.secrets, `${each.name}/`]);
     expect(namesIn(text + heard.splice(0).join(), secrets), asked).toEqual([]);
     // A refusal of everything would leak nothing either.
-    const isRight = prefix === own && [undefined, "/passes", `/of/${name}`].includes(scope.endpoint);
+    const isRight =
+      prefix === own &&
+      [undefined, "/passes", `/of/${name}`].includes(scope.endpoint) &&
+      !(way === "report" && flags.callers);
     if (isRight) expect(hasFailed, `${asked}: ${text.slice(-2_000)}`).toBe(false);
     if (isRight && ["report", "pages", "state", "changes", "list"].includes(way))
       expect(text.includes(tenant.value), asked).toBe(true);

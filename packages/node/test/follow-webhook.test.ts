@@ -15,11 +15,14 @@ const shared = sharedByTests(found);
 async function following(prefix: string, url: string) {
   const { client, serviceCertificate } = clientOf(shared());
   const cursor = join(await temporaryDir(), "cursor");
-  const options = { serviceCertificate, prefix, url, secret: SECRET, cursor, watch: false, retryForMs: 0 };
+  const options = { serviceCertificate, url, secret: SECRET, cursor, watch: false, retryForMs: 0 };
   return {
     client,
     cursor,
-    follow: (more: Partial<WebhookOptions> = {}) => followToWebhook(client, { ...options, ...more }),
+    follow({ prefix: own = prefix, ...more }: Partial<WebhookOptions> = {}) {
+      const scope = own === "none" ? {} : { prefix: own };
+      return followToWebhook(client, { ...options, ...scope, ...more });
+    },
   };
 }
 
@@ -214,7 +217,7 @@ test("errors say what is wrong, and show neither the secret nor the address", as
     [{ secret: [] }, { code: "malformed" }],
     [{ from: 0 }, { code: "malformed" }],
     [{ endpoint: "/changes" }, { code: "malformed" }],
-    [{ endpoint: "/records/a/history", prefix: undefined, cursor: kept }, { code: "bad-answer" }],
+    [{ endpoint: "/records/a/history", prefix: "none", cursor: kept }, { code: "bad-answer" }],
     [{ cursor: join(`${cursor}-missing`, "cursor") }, { code: "ENOENT" }],
   ];
   for (const [options, expected] of cases) {
@@ -222,7 +225,7 @@ test("errors say what is wrong, and show neither the secret nor the address", as
     expect(error, inspect(options)).toMatchObject(expected);
     expect(inspect(error, { depth: 9 })).not.toMatch(/hush|c3Nz/);
   }
-  await expect(follow({ prefix: "other" })).rejects.toThrow("is for another endpoint or prefix");
+  await expect(follow({ prefix: "other" })).rejects.toThrow("is for another endpoint, log or prefix");
   await writeFile(cursor, "");
   await expect(follow()).rejects.toMatchObject({ code: "bad-cursor" });
   expect(gone.messages).toHaveLength(1);

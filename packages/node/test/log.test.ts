@@ -56,6 +56,10 @@ describe("a log with limited keys", () => {
   test.each([
     [`POST /events?${OWN}`, "all writer both tenant tenant-writer"],
     [`POST /events?${OWN}eu%2F`, "all writer both"],
+    ["POST /events?log=Zo%C3%AB+%26+Co", "all writer both tenant tenant-writer"],
+    ["POST /events?log=b", "all writer both"],
+    ["GET /changes?log=Zo%C3%AB+%26+Co", "all reader both tenant tenant-reader"],
+    [`GET /records/${encodeURIComponent(`${PREFIX}eu/`)}0000000001`, "all reader both"],
     ["POST /events", "all writer both"],
     ["PUT /records/plain", "all"],
     [`GET /events?${OWN}`, "all reader both tenant tenant-reader"],
@@ -97,6 +101,21 @@ describe("a log with limited keys", () => {
       expect(
         ['"own"', "secret-value", "secret-caller"].filter((each) => shows(text.replaceAll('\\"', '"'), each)),
       ).toEqual(['"own"']);
+  });
+
+  test("a key for one log gets nothing of another log or a record with its prefix", async () => {
+    await as("all")(`POST /events?${OWN}eu%2F`, { value: "secret-value" });
+    await as("all")(`PUT /records/${encodeURIComponent(`${PREFIX}notes`)}`, { value: "secret-value" });
+    const now = new Date().toISOString();
+    const proofs = [`since=1970-01-01T00:00:00Z&until=${now}&proofVersion=3&record=true`, `at=${now}&proofVersion=3`];
+    for (const scope of [OWN, `${OWN}0`, "log=Zo%C3%AB+%26+Co"]) {
+      const lists = [`/changes?${scope}`, ...(scope === `${OWN}0` ? [] : [`/events?${scope}`])];
+      for (const path of [...lists, ...proofs.map((query) => `/changes?${scope}&proof=true&${query}`)]) {
+        const answer = await as("tenant-reader")(`GET ${path}`);
+        expect(answer.httpStatus, path).toBe(scope === OWN && !lists.includes(path) ? 409 : 200);
+        expect(shows(JSON.stringify(answer), "secret-value"), path).toBe(false);
+      }
+    }
   });
 
   test("a key that may not read gets the key of its event although the answer is lost", async () => {

@@ -148,7 +148,7 @@ export async function compareWithModel(numRuns: number): void {
         const isShown = name === "notes" && (prefix === "" || done.some(([key]) => key.startsWith(prefix)));
         return { txId, time, user, isShown, entries: inOrder(keys).map((key) => model.get(key)) };
       });
-      const page = `?prefix=${prefix}&limit=${limit}&order=${reverse ? "descending" : "ascending"}`;
+      const page = `?${prefix && `prefix=${prefix}&`}limit=${limit}&order=${reverse ? "descending" : "ascending"}`;
       expect(service.all(`/notes${page}`, "entries", "after")).toEqual(moments.at(-1)?.entries);
       for (const { txId, time, entries } of moments) {
         for (const at of [txId, time])

@@ -145,7 +145,7 @@ describe("pages", () => {
     expect(await check.end()).toHaveProperty("statement.time", Date.parse(minute(4)));
 
     const parts = pages[0].next.split("-");
-    for (const other of [`${path}&cursor=${parts.with(3, "1").join("-")}`, `${path}&prefix=k&cursor=${pages[0].next}`])
+    for (const other of [`${path}&cursor=${parts.with(3, "1").join("-")}`, `${path}&prefix=k-&cursor=${pages[0].next}`])
       expect(service.get(other).body.error.message).toContain("does not fit");
   });
 
@@ -178,7 +178,7 @@ it("a state skips the entries of other keys", () => {
   service.write("other", { z: "x".repeat(900_000) });
   const { time } = service.write("other", { z: "" });
   service.write("notes", { a: "2", b: null });
-  const pages = service.pages(`/notes/changes?${STATE}${time}&prefix=a`);
+  const pages = service.pages(`/notes/changes?${STATE}${time}&prefix64=YQ%3D%3D`);
   expect(pages).toHaveLength(1);
   expect(valuesIn(pages)).toEqual({ a: "1" });
 });

@@ -189,7 +189,7 @@ describe("the report in Chromium", () => {
 
   test("a gap is red before the reader has chosen a certificate", async () => {
     const { verdict } = await open(fileOf(acme().without(keyOf("acme/", 1_207), "acme/")));
-    expect(verdict).toEqual(["bad", expect.stringContaining('event 1,207 of "acme/" is missing')]);
+    expect(verdict).toEqual(["bad", expect.stringContaining('event 1,207 of "acme" is missing')]);
   });
 
   test("a state shows its values and their callers, and the reader's policy makes it witnessed", async () => {

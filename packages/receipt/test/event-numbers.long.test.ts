@@ -47,11 +47,11 @@ test("a report names its first and last event, and that no number is left out", 
   const { tone, title, python, subject, table, began } = await judged(acme().march("acme/"));
   expect([tone, title]).toEqual([
     "good",
-    `The period is complete: events 1,204 to 1,210, without a gap, under the prefix "acme/" (recorded in the operators' ledger)`,
+    `The period is complete: events 1,204 to 1,210, without a gap, in the log "acme" (recorded in the operators' ledger)`,
   ]);
   expect(python.title).toContain("events 1,204 to 1,210, without a gap");
   expect([subject, table.name, began]).toEqual([
-    'Events of "acme/"',
+    'Events of "acme"',
     "Events",
     "The ledger began 1970-01-01 00:00:01 (UTC)",
   ]);
@@ -63,7 +63,7 @@ test("an event is taken from the middle and the statement is signed again, and a
   const { result, tone, title, python } = await judged(acme().without(keyOf("acme/", 1_207), "acme/"));
   expect([result, tone]).toEqual(["limited", "bad"]);
   expect(title).toMatch(/^The period is not complete: 6 events.*, but event 1,207 of "acme\/" is missing/);
-  expect(python.title).toContain('event 1,207 of "acme/" is missing');
+  expect(python.title).toContain('event 1,207 of "acme" is missing');
 });
 
 test("the first number must be 1 only if the file has the start of the ledger and of the log", async () => {
@@ -85,17 +85,17 @@ test("a gap between two pages is found", async () => {
 test("a changed, removed or repeated event is named, also if it was appended before the period", async () => {
   const changed = acme().write({ records: { [keyOf("acme/", 7)]: "2" } });
   const page = await judged(changed.march("acme/"));
-  expect([page.tone, page.title]).toEqual(["bad", expect.stringContaining('but event 7 of "acme/" was changed')]);
+  expect([page.tone, page.title]).toEqual(["bad", expect.stringContaining('but event 7 of "acme" was changed')]);
   expect(csvOf(page.table).at(-1)).toContain("<changed event>");
   // A state shows the new value in place of the event, and that is no gap.
   expect((await judged(changed.statePages("records", APRIL, "acme/"))).numbering.faults).toEqual([
     { type: "changed", log: "acme/", first: 7, last: 7 },
   ]);
   const removed = acme().write({ records: { [keyOf("acme/", 1_205)]: null } });
-  expect((await judged(removed.march())).title).toContain('event 1,205 of "acme/" was removed');
-  expect((await judged(removed.statePages("records", APRIL))).title).toContain('event 1,205 of "acme/" is missing');
+  expect((await judged(removed.march())).title).toContain('event 1,205 of "acme" was removed');
+  expect((await judged(removed.statePages("records", APRIL))).title).toContain('event 1,205 of "acme" is missing');
   const repeated = acme().events([["acme/", 1_210, "3fa94c1e"]]);
-  expect((await judged(repeated.march())).title).toContain('event 1,210 of "acme/" is there twice');
+  expect((await judged(repeated.march())).title).toContain('event 1,210 of "acme" is there twice');
 });
 
 test("records that look like events do not pass as events", async () => {
@@ -143,7 +143,7 @@ test("a file of an earlier format stays proven, claims no events, and names a ga
   expect(whole.out.join()).toContain("does not say if they are");
   const { result, title, out, python } = await judged(old().without(keyOf("acme/", 1_207), "acme/"));
   expect([result, title]).toEqual(["proven", expect.stringContaining("whose numbers have a gap")]);
-  for (const lines of [out, python.notes]) expect(lines).toContain('Number 1,207 of "acme/" is missing.');
+  for (const lines of [out, python.notes]) expect(lines).toContain('Number 1,207 of "acme" is missing.');
 });
 
 test("a report says when its ledger began, and a time before that is not complete", async () => {

@@ -5,6 +5,7 @@ import { keyText } from "./describe/events.js";
 import { iso } from "./describe/words.js";
 import { keyDifference } from "./keys/asked-key.js";
 import { RECORDS_MAP } from "./keys/key-codec.js";
+import { coveredLog } from "./keys/log-of-file.js";
 import { type Reading, readingOf } from "./keys/reading.js";
 import { rowValues, typedRowKey } from "./keys/row-key.js";
 import { type Finding, kindName } from "./kinds.js";
@@ -29,7 +30,7 @@ export interface Asked {
   readonly row?: readonly string[] | undefined;
   /** If you ask for anything, a missing prefix means the whole map. */
   readonly prefix?: string | Uint8Array | undefined;
-  /** The name of an audit log. */
+  /** The name of an audit log, or of a log of appended events. It stands for the prefix then. */
   readonly log?: string | undefined;
   /** The one table of that log. If you ask for anything, a missing table means the whole log. */
   readonly table?: string | undefined;
@@ -51,7 +52,7 @@ export const ASKED_NAMES: Readonly<Record<Name, string>> = {
   map: "map",
   key: "key",
   prefix: "prefix",
-  log: "audit log",
+  log: "log",
   table: "table",
   since: "start",
   until: "end",
@@ -70,7 +71,11 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
     const why = `it shows nothing of the map ${shown(own.map ?? "")}. If that is the map which you mean, name it too`;
     throw new ReceiptError("other-question", why);
   }
-  const asked = { ...given, key: given.key ?? (given.row && own.key), prefix: given.prefix ?? (own.prefix && "") };
+  const asked = {
+    ...given,
+    key: given.key ?? (given.row && own.key),
+    prefix: given.prefix ?? (given.log === undefined ? own.prefix && "" : undefined),
+  };
   for (const name of ["table", "key"] as const) {
     const part = finding.kind === "audit-file" && asked[name] === undefined ? own[name] : undefined;
     if (part !== undefined)
@@ -82,7 +87,9 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
       const difference = keyDifference(reading, wanted);
       if (difference === undefined) continue;
       const isForgotten = name === "prefix" && given.prefix === undefined;
-      const advice = isForgotten ? ". If you mean only that log or those keys, also ask for that prefix" : "";
+      const isOfLog = name === "prefix" && own.log !== undefined;
+      const how = isOfLog ? `ask for the log ${shown(own.log ?? "")} in place of a prefix` : "also ask for that prefix";
+      const advice = isForgotten || isOfLog ? `. If you mean only that log or those keys, ${how}` : "";
       throw new ReceiptError("other-question", difference + advice);
     }
     if (wanted === undefined || (found !== undefined && isSame(wanted, found))) continue;
@@ -127,11 +134,11 @@ function otherRow(row: string | null, wanted: Value): string {
 
 function subjectOf({ kind, facts }: Finding, asked: Asked): Asked {
   if (kind === "proof") return { map: facts.map, at: momentOf(facts, asked.at) };
-  if (kind === "state-file") return { map: facts.map, prefix: facts.prefix, at: facts.at };
+  if (kind === "state-file") return { map: facts.map, prefix: facts.prefix, log: coveredLog(facts), at: facts.at };
   if (kind !== "audit-file") return {};
   const { map, prefix, since, until, events } = facts;
   // The keys of that map name the logs, and the file has the events of only one.
-  if (events === undefined) return { map, prefix, since, until };
+  if (events === undefined) return { map, prefix, log: coveredLog(facts), since, until };
   const { log, row, isState } = events;
   const table = events.table && fullName(events.table) === fullName(asked.table) ? asked.table : events.table;
   const key = row === undefined ? undefined : typedRowKey(row ?? "");

@@ -17,13 +17,14 @@ export {
 } from "./audit-file/listing.js";
 export { RowTag } from "./audit-file/row-tag.js";
 export { describeFinding } from "./describe/describe.js";
-export { isBeforeLedger, isUnusedPrefix } from "./describe/logs.js";
+export { isBeforeLedger, isUnusedLog } from "./describe/logs.js";
 export { TIMESTAMPS_UNCHECKED, timestampProblems } from "./describe/timestamps.js";
 export { DetailsCheck } from "./details/details-check.js";
 export { type Detailed, detailedIn, erasureBy, fitsDigest } from "./details/digests.js";
 export { BOOK_DIGESTS_MAX, NoticeBook } from "./details/notice-book.js";
 export { keyDifference } from "./keys/asked-key.js";
 export { codecsText, hasCodec, keyCodecOf, RECORDS_MAP, withCodec } from "./keys/key-codec.js";
+export { shownLog } from "./keys/log-of-file.js";
 export { doubtOf, firstCodecOf, readingOf, type ShownChange } from "./keys/reading.js";
 export { type KeyPart, namedBytes, typedBytes, typedText } from "./keys/typed-key.js";
 export { kindName, mishapOf } from "./kinds.js";

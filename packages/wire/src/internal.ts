@@ -1,12 +1,12 @@
 /** What only sibling packages need. It may change in any release. */
 
-export { EVENTS_PAGE_MAX, otherEventText, parseAppendAnswer, parseEventsPage } from "./api/events.js";
+export { EVENTS_PAGE_MAX, NO_EVENTS, otherEventText, parseAppendAnswer, parseEventsPage } from "./api/events.js";
+export { numberText } from "./api/json-numbers.js";
 export { hasFailingDisk, REPAIR_CHARS_MAX, REPORTED_MAX, recentRepairs } from "./api/past.js";
 export { fieldName, issueText, type SchemaResult } from "./api/schema.js";
 export { formatSetting, isSetting, parseSetting, type Setting } from "./api/setting.js";
 export * as shape from "./api/stored-shapes.js";
 export { type JoinerApp, parseJoinerApp, unableToLead } from "./api/upgrade.js";
-export { numberText } from "./api/json-numbers.js";
 export { ANY, checkOptions, FLAG, type Known } from "./base/options.js";
 export { isDate, isNoRoom, NO_ROOM_CODES } from "./base/unknown.js";
 export { callerParts, isCaller, vouchedName } from "./callers/program-caller.js";
@@ -38,6 +38,17 @@ export {
   MARK_CHARS,
   readEventRow,
 } from "./ledger/event-key.js";
+export {
+  endsInName,
+  isKeyOfLog,
+  LOG_EVENTS_MAX,
+  logCoveredBy,
+  NEEDS_SEPARATOR,
+  nameOfLog,
+  narrowPrefix,
+  prefixOfLog,
+  sharedPrefixText,
+} from "./ledger/log-name.js";
 export { isRecoveryName, recoveryName } from "./ledger/recovery-name.js";
 export { withLongEscapes } from "./text/safe-text.js";
 export { type UserShell, userShell } from "./text/user-shell.js";

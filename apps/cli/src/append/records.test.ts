@@ -27,6 +27,9 @@ test.each<[Input, Options, string, string]>([
   ["Report, March\n\na;;b;\n;;;\nx;;y;\n", {}, AB, "k-1"],
   ["a,b\nx,y\n\ufeffa,b\nx,y\n", {}, `${AB} ${AB}`, "k-1 k-2"],
   ['"odd" title,1\na,b\nx,y', { headerRow: 2 }, AB, "k-1"],
+  ["a, b\nx, y", {}, AB, "k-1"],
+  ['a, b\n x," y"', {}, '{"a":" x","b":" y"}', "k-1"],
+  ["a,b\nx,y\nx,1", { headerRow: 1 }, `${AB} {"a":"x","b":"1"}`, "k-1 k-2"],
   ["x,y", { columns: ["a", "b"] }, AB, "k-1"],
   ["a,b\nx,y\nTotal,1", { totals: "skip" }, AB, "k-1"],
   ['a,b\n007,5" disk', {}, '{"a":"007","b":"5\\" disk"}', "k-1"],
@@ -49,7 +52,6 @@ test.each<[string, string]>([
   ["key,value,txId\na,1,2.3", "add --key-column key --value-column value"],
   ["Report\n\na,b\nx,y", "skipped the title on line 1."],
   ["Ada,London\nZoë,Paris", 'line 1 is the header, with "Ada", "London"'],
-  ["a,b\n,kg\nx,1", "line 2 is a record, but may have units"],
   ["a,b\nx,y\na,b", "skipped line 3"],
 ])("%j gets a note", async (input, note) => {
   expect((await read(input)).notes.join("\n")).toContain(note);
@@ -59,6 +61,7 @@ test.each<[Input, Options, RegExp]>([
   ["1\n{'a': 1}", {}, /line 2 is not JSON. Put names and texts in double quotes/],
   ['1\n{"a": 1,\n{}', {}, /line 2 is not JSON/],
   ['{"a": 1\n{}', {}, /line 1 is not JSON. A comma or a bracket/],
+  ["a,b\n,kg\nx,1", {}, /line 2 looks like units.*--header-row/],
   ["1\n1 2", {}, /line 2 is not JSON/],
   ["hello\nworld", {}, /line 1 is not JSON.*--format csv/],
   ['{"a":NaN}', {}, /line 1 .* no NaN/],

@@ -11,6 +11,8 @@ export interface Row {
   /** The line on which the row begins, from 1. */
   readonly line: number;
   readonly cells: readonly string[];
+  /** The row as the input has it, with its quotes. */
+  readonly text: string;
 }
 
 /** `closed` follows a quote within a quoted cell. `blank` is a cell with only spaces so far. */
@@ -87,7 +89,7 @@ export class Rows {
     const cells = text.includes('"')
       ? (parse(text, { delimiter, relax_quotes: true })[0] ?? [])
       : text.split(delimiter);
-    return cells.some(isFilled) ? { line, cells } : undefined;
+    return cells.some(isFilled) ? { line, cells, text } : undefined;
   }
 
   #bounded(text: string): string {

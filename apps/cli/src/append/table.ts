@@ -31,6 +31,9 @@ export class TableReader implements Reader {
   #delimiter = ",";
   /** A column without a name has "". It must be empty. */
   #names: readonly string[] | undefined;
+  /** The columns whose names have spaces around them, as in `id, name`. So do their cells. */
+  #padded: readonly boolean[] = [];
+  /** The first record, if it has mere words. The next one shows whether they are units. */
   #firstRow: Row | undefined;
   #count = 0;
   /** Whether `sealane list` has written the table. */
@@ -82,23 +85,41 @@ export class TableReader implements Reader {
     return this.#records(this.#rows.read(head));
   }
 
+  /** A first record that may be units waits for the next row, but not for more input. */
   *#records(rows: Iterable<Row>): Generator<InputRecord, void, undefined> {
+    const held: InputRecord[] = [];
     for (const row of rows) {
       if (this.#names === undefined) this.#names = this.#header(row);
-      else if (this.#isRecord(row, this.#names)) yield this.#record(row, this.#names);
+      else if (this.#isRecord(row, this.#names)) {
+        held.push(this.#record(row, this.#names));
+        this.#refuseUnits(row);
+        if (this.#firstRow === undefined) yield* held.splice(0);
+      }
     }
+    yield* held;
   }
 
-  #header({ line, cells }: Row): readonly string[] {
+  #refuseUnits(row: Row): void {
+    const first = this.#firstRow;
+    if (first !== undefined && hasUnits(first.cells, row.cells))
+      throw new CliError(
+        `line ${first.line} looks like units or more names. Remove it. If it is a record, name the header's line with --header-row`,
+      );
+    const isHeaderGuessed = (this.#options.headerRow ?? this.#options.columns) === undefined && !this.#isList;
+    this.#firstRow = this.#count === 1 && isHeaderGuessed && !row.cells.some(isData) ? row : undefined;
+  }
+
+  #header(row: Row): readonly string[] {
+    const { line, cells } = row;
     const names = cells.map((cell) => cell.trim());
     if (this.#options.headerRow === undefined && names.some(isData)) {
       throw new CliError(
         `line ${line} looks like data, not like a header. Name the columns with --columns, or the header's line with --header-row`,
       );
     }
-    if (names.some((name, index) => name !== "" && name !== cells[index])) {
-      this.#note(`dropped the spaces around the names on line ${line}. Other cells keep their spaces`);
-    }
+    this.#padded = names.map((name, index) => name !== "" && name !== cells[index] && !isQuoted(row, index));
+    if (this.#padded.includes(true))
+      this.#note(`dropped the spaces around the names on line ${line}, and around the cells of those columns`);
     const checked = this.#checked(names, `the header on line ${line}`);
     this.#isList = this.#options.headerRow === undefined && checked.toSorted().join() === LIST_COLUMNS;
     // Nothing tells a header from a first row of plain words, so the user must see the choice.
@@ -142,7 +163,9 @@ export class TableReader implements Reader {
     return false;
   }
 
-  #record({ line, cells }: Row, names: readonly string[]): InputRecord {
+  #record(row: Row, names: readonly string[]): InputRecord {
+    const { line } = row;
+    const cells = row.cells.map((cell, index) => (this.#padded[index] && !isQuoted(row, index) ? cell.trim() : cell));
     const advice = "If the header is on another line, add --header-row";
     if (cells.length < names.length) {
       throw new CliError(
@@ -161,10 +184,6 @@ export class TableReader implements Reader {
     }
     const text = `{${members.join(",")}}`;
     this.#count += 1;
-    if (this.#count === 1) this.#firstRow = { line, cells };
-    if (this.#count === 2 && !this.#isList && this.#firstRow !== undefined && hasUnits(this.#firstRow.cells, cells)) {
-      this.#note(`line ${this.#firstRow.line} is a record, but may have units or more names. If so, remove it`);
-    }
     const value = recordValue(text, `line ${line}`, this.#options.valueColumn);
     return { line, place: this.#count, value, bytes: Buffer.byteLength(text) };
   }
@@ -194,9 +213,13 @@ export class TableReader implements Reader {
   }
 }
 
-/** Whether a row has no data, but words where the next row has data. */
+function isQuoted({ cells, text }: Row, index: number): boolean {
+  return text.includes(`"${cells[index]?.replaceAll('"', '""')}"`);
+}
+
+/** Whether a row has words where the next row has data. */
 function hasUnits(cells: readonly string[], next: readonly string[]): boolean {
-  return !cells.some(isData) && cells.some((cell, index) => isFilled(cell) && isData(next[index] ?? ""));
+  return cells.some((cell, index) => isFilled(cell) && isData(next[index] ?? ""));
 }
 
 function isData(cell: string): boolean {

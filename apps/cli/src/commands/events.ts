@@ -1,17 +1,21 @@
 /** `sealane events`: prints what programs have appended. */
 import type { AppendedEvent, EventsOptions } from "@sealane/client";
-import { safeText } from "@sealane/wire";
+import { fieldsOf, safeText } from "@sealane/wire";
 import { writeJson } from "@sealane/wire/api";
+import { NO_EVENTS } from "@sealane/wire/internal";
 import type { Command } from "commander";
-import { usageError } from "../cli-error.js";
+import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import { since, until } from "../times.js";
-import { prefixIn, wholeNumber } from "../values.js";
+import { prefixIn, scopeText, wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
+import { logIn, logOption } from "./log-option.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
 type EventsFlags = ServiceOptions &
-  Pick<EventsOptions, "caller" | "tag" | "prefix" | "from" | "to" | "newestFirst" | "limit">;
+  Pick<EventsOptions, "caller" | "tag" | "prefix" | "from" | "to" | "newestFirst" | "limit"> & {
+    readonly log?: string;
+  };
 
 export function addEvents(program: Command, io: Io): void {
   const command = addCommand(program, "events", {
@@ -23,7 +27,8 @@ export function addEvents(program: Command, io: Io): void {
   })
     .option("--caller <name>", "only the events of this caller")
     .option("--tag <text>", "only the events with this tag, such as invoice:17", oneTag)
-    .option("--prefix <text>", "only this log, such as acme/")
+    .addOption(logOption())
+    .option("--prefix <text>", "only the log with exactly this stored prefix, such as acme/eu/", scopeText)
     .option("--from <time>", "the first day, such as 2025-01-01, or the time at which the period begins", since)
     .option("--to <time>", "the last day, or the time before which the period ends", until)
     .option("--newest-first", "start with the newest")
@@ -41,7 +46,7 @@ export function addEvents(program: Command, io: Io): void {
         io.warnLine(
           safeText(`sealane: restored in ${lost.txId}. Events from ${lost.from} to ${lost.to} may be missing.`),
         );
-      for await (const event of client.events({
+      for await (const event of logIn(client, flags.log).events({
         caller,
         tag,
         from,
@@ -54,7 +59,11 @@ export function addEvents(program: Command, io: Io): void {
         isEmpty = false;
         if (!(await io.printLine(safeText(flags.json === true ? writeJson(event) : lineOf(event))))) return;
       }
-      if (isEmpty) io.warnLine("sealane: there is no such event. `sealane list` shows all other records too.");
+      if (!isEmpty) return;
+      const query = { log: flags.log, prefix: flags.prefix, limit: "1" };
+      if (fieldsOf(await client.call("GET /events", { query })).isUnknownLog === true)
+        throw new CliError(`this ${NO_EVENTS}. Check its name`);
+      io.warnLine("sealane: there is no such event. `sealane list` shows all other records too.");
     });
   });
 }

@@ -8,9 +8,10 @@ import { CliError, usageError } from "../cli-error.js";
 import { type Io, untilStopped } from "../io.js";
 import { Repeats } from "../repeats.js";
 import { sentenceOf } from "../sentence.js";
-import { prefixIn } from "../values.js";
+import { prefixIn, scopeText } from "../values.js";
 import { addCommand } from "./command.js";
 import { type DatabaseFlags, databaseOption } from "./database-options.js";
+import { logOption } from "./log-option.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 import { endpointPath } from "./subject.js";
 
@@ -20,6 +21,7 @@ interface FollowFlags extends ServiceOptions, DatabaseFlags {
   readonly webhookSecret?: string;
   readonly cursor?: string;
   readonly endpoint?: string;
+  readonly log?: string;
   readonly prefix?: string;
   readonly after?: string;
   readonly once?: boolean;
@@ -48,7 +50,8 @@ export function addFollow(program: Command, io: Io): void {
     .option("--webhook-secret <file>", "with --webhook: a file with whsec_ and the base64 of 24 to 64 random bytes")
     .option("--cursor <file>", "with --webhook: where to remember what was delivered")
     .option("--endpoint <path>", "a changes endpoint of your application (default: the records)", endpointPath)
-    .option("--prefix <text>", "only the keys that begin with this text")
+    .addOption(logOption())
+    .option("--prefix <text>", "only the keys that begin with this text", scopeText)
     .option("--after <cursor>", "on the first run: begin after this cursor (the field position) or transaction")
     .option("--once", "stop after the changes that are committed now");
   addServiceOptions(command).action((flags: FollowFlags) => follow(io, flags));
@@ -69,7 +72,8 @@ async function follow(io: Io, flags: FollowFlags): Promise<void> {
     withService({ ...flags, watch: !once }, async (client, { pem }) => {
       const onRetry = (error: unknown) => repeats.warn(`${sentenceOf(explained(error))} The follower tries again.`);
       const patience = once && { watch: false, retryForMs: flags.timeout };
-      const options = { serviceCertificate: pem, endpoint, ...prefixIn(flags), after, signal, onRetry, ...patience };
+      const scope = flags.log === undefined ? prefixIn(flags) : { log: flags.log };
+      const options = { serviceCertificate: pem, endpoint, ...scope, after, signal, onRetry, ...patience };
       if (hook) {
         const secret = (await readText(hook.secret, "the secret of the webhook")).trim().split(/\s+/);
         await followToWebhook(client, { ...options, ...hook, secret });

@@ -1,7 +1,7 @@
 /** `sealane list`: prints the records of a service, or the entries of a map. */
 import { type Command, Option } from "commander";
 import type { Io } from "../io.js";
-import { wholeNumber } from "../values.js";
+import { scopeText, wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
 import { addServiceOptions, type ServiceOptions, withService } from "./service-options.js";
 
@@ -20,7 +20,7 @@ export function addList(program: Command, io: Io): void {
       "meanwhile. A key that exists all the time appears exactly once. In CSV, a ' is put before text that a spreadsheet would run as a formula.",
     example: "list --prefix ship- --format csv --service-cert service.pem",
   })
-    .option("--prefix <text>", "only keys that begin with this text, or with these parts of a tuple")
+    .option("--prefix <text>", "only keys that begin with this text, or with these parts of a tuple", scopeText)
     .option("--map <name>", "a map of your application; the rule `browse` must allow it")
     .addOption(
       new Option("--format <format>", "json has one line for each key")

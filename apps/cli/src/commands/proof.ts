@@ -12,11 +12,13 @@ import { addRecordOptions, addReportOptions } from "../proof/record-options.js";
 import type { StateFlags } from "../proof/state.js";
 import { withRecordFlags } from "../served-log/with-own-log.js";
 import { instant, since, until } from "../times.js";
-import { recordKey } from "../values.js";
+import { recordKey, scopeText } from "../values.js";
 import { addCommand } from "./command.js";
+import { logOption } from "./log-option.js";
 import { addUserOptions } from "./service-options.js";
 import { addSubject, atOption, endpointPath, mapOption, subjectOf } from "./subject.js";
 
+const PREFIX = "only keys that begin with this text, which ends with a separator such as /";
 const FORCE = "replace the file of --out if it exists, once the new one has passed its checks";
 const LIMITS = "If the proof has a limit, the command writes it, and exits with 1.";
 const example = (...lines: readonly string[]) => lines.map((line) => `proof ${line} --service-cert service.pem`);
@@ -61,7 +63,8 @@ export function addProof(program: Command, io: Io): void {
   })
     .requiredOption("--from <time>", "the first day, such as 2025-01-01, or the time at which the period begins", since)
     .option("--to <time>", "the last day, or the time before which the period ends (default: now)", until)
-    .option("--prefix <text>", "only keys that begin with this text")
+    .addOption(logOption())
+    .option("--prefix <text>", PREFIX, scopeText)
     .option("--endpoint <path>", "a changes endpoint of your application, such as /consents/changes", endpointPath)
     .requiredOption("--out <file>", "a new file, such as audit.html")
     .option("--force", FORCE)
@@ -87,7 +90,7 @@ export function addProof(program: Command, io: Io): void {
       "a time with its zone, or the end of a day in UTC, such as 2025-12-31 (default: now)",
       instant,
     )
-    .option("--prefix <text>", "only keys that begin with this text")
+    .option("--prefix <text>", PREFIX, scopeText)
     .option("--endpoint <path>", "a changes endpoint of your application, such as /consents/changes", endpointPath)
     .addOption(mapOption())
     .requiredOption("--out <file>", "a new file, such as balances.html")

@@ -10,7 +10,7 @@ import type { JudgeFlags, Question } from "../evidence/judge.js";
 import type { Io } from "../io.js";
 import { variableOf } from "../settings.js";
 import { since, until } from "../times.js";
-import { requireKey } from "../values.js";
+import { requireKey, scopeText } from "../values.js";
 import { addCommand } from "./command.js";
 import { addressIn } from "./receipt.js";
 import { addCredentialOptions, attestedOption, serviceCertOption, timeoutOption } from "./service-options.js";
@@ -27,7 +27,7 @@ const DESCRIPTION = [
     "--json is true, only if every part of the file is proven and meets all your demands. A genuine file with a " +
     'limit exits with 1. The level "asserted" passes unless you give --level or --policy.',
   "A genuine file may be about another key or time, so say what you asked for. Once you do, a file for a prefix " +
-    "needs --prefix, a file for one table needs --table, and a file for one row needs --table and --key. Without " +
+    "needs --prefix or --log, a file for one table needs --table, and a file for one row needs --table and --key. Without " +
     "--from, --to demands a period from the beginning. Without --to, the end is not checked. A date means that whole day in " +
     "UTC. A time needs its zone. These flags count only on the command line.",
   "Type the key itself, without the quotes and escapes that the output adds. If a migration has changed the " +
@@ -62,8 +62,9 @@ export function addVerify(program: Command, io: Io): void {
     .option(
       "--prefix <text>",
       "demand that the file has the keys that begin with this text, or with these parts of a tuple",
+      scopeText,
     )
-    .option("--log <name>", "demand that the file is about this audit log")
+    .option("--log <name>", "demand that the file is about the log with this name", scopeText)
     .option(
       "--table <name>",
       "demand that the file is about this table of the log, and with --key about one row; capitals count, and any schema but public must be named",

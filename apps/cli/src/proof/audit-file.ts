@@ -2,6 +2,7 @@
 import type { ExportPage } from "@sealane/client/proofs";
 import { type FileSource, fileParts } from "@sealane/client/report/internal";
 import type { AuditFacts, StateFacts, Valid } from "@sealane/verify";
+import { isUnusedLog, RECORDS_MAP } from "@sealane/verify/internal";
 import { type Description, visibleText } from "@sealane/verify/parts";
 import { CliError } from "../cli-error.js";
 import type { SubjectFlags } from "../commands/subject.js";
@@ -12,7 +13,7 @@ import { progress } from "./progress.js";
 import type { RecordFlags } from "./record-options.js";
 import { askedAsBytes, descriptionLines, descriptionOf, type MakersFlags } from "./render.js";
 import { writeVerifiedFile } from "./verified-file.js";
-import { warnOfOtherKey, warnOfUnusedMap, warnOfUnusedPrefix } from "./warnings.js";
+import { warnOfOtherKey } from "./warnings.js";
 import { firstTarget, openWitnessing, witnessFile } from "./witnessing.js";
 
 export interface AuditFileFlags extends SubjectFlags {
@@ -57,8 +58,6 @@ export async function writeAuditFile<Facts extends AuditFacts | StateFacts>(
   const typed = { acceptedRecoveries, asked: askedAsBytes("prefix", flags.prefix, facts.prefix) };
   const description =
     verdict === undefined ? maker.describe(facts, { ...typed, now: Date.now() }) : descriptionOf(verdict, typed);
-  warnOfUnusedMap(io, facts);
-  warnOfUnusedPrefix(io, facts);
   if (flags.endpoint === undefined) warnOfOtherKey(io, facts, flags.prefix);
   const { isWhole, level } = description;
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
@@ -66,18 +65,21 @@ export async function writeAuditFile<Facts extends AuditFacts | StateFacts>(
   await io.printLine(lines.map(visibleText).join("\n"));
   const why = lackOfRows(facts) ?? lostInRecovery(facts, acceptedRecoveries) ?? "it cannot show that it is complete";
   if (!isWhole) throw new CliError(`the file is written, but ${why}`);
-  if (callers && facts.prefix.length > 0)
-    throw new CliError(
-      "the file is written without roles, because it has a prefix and --callers would show all users. " +
-        "`sealane proof get --callers` shows one",
-    );
 }
 
-async function save<Facts>(
+async function save<Facts extends AuditFacts | StateFacts>(
   io: Io,
   target: NewFile,
   maker: Maker<Facts>,
-  { title, issuer, timeZone, serviceCert, checksWhole }: AuditFileFlags & { readonly checksWhole: boolean },
+  {
+    title,
+    issuer,
+    timeZone,
+    serviceCert,
+    checksWhole,
+    map,
+    prefix,
+  }: AuditFileFlags & { readonly checksWhole: boolean },
 ): Promise<{ readonly facts: Facts; readonly verdict: Valid | undefined }> {
   const stop = new AbortController();
   const { signal } = stop;
@@ -94,6 +96,11 @@ async function save<Facts>(
       yield* report((page) => {
         shown.advance(page.changes.length, page.time);
         facts = page.facts;
+        // After a typo, the file would be true, and would look as if nothing had happened.
+        if (map !== undefined && map !== RECORDS_MAP && facts?.keyCodecs?.length === 0)
+          throw new CliError(`the map ${JSON.stringify(map)} has never had an entry. Check its name`);
+        if (prefix !== undefined && facts !== undefined && isUnusedLog(facts))
+          throw new CliError("no key has this prefix. Check its spelling, or give the name of a log with --log");
       });
     } finally {
       shown.stop();

@@ -5,6 +5,7 @@ import { suiteCrypto } from "@sealane/verify";
 import { describeExport } from "@sealane/verify/parts";
 import { errorCode } from "@sealane/wire";
 import { CliError } from "../cli-error.js";
+import { logIn } from "../commands/log-option.js";
 import { changesEndpointOf, withProofs } from "../commands/subject.js";
 import { nativeSuite, readServicePem } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -16,6 +17,7 @@ import type { RecordFlags } from "./record-options.js";
 import { exportJson } from "./render.js";
 
 export interface ExportFlags extends AuditFileFlags {
+  readonly log?: string;
   readonly from: Date;
   readonly to?: Date;
 }
@@ -32,8 +34,11 @@ export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledg
     async make(write, signal) {
       if (ledger !== undefined) {
         const pem = await readServicePem(flags.serviceCert);
-        const { pagesFromLedger } = await import("./from-ledger.js");
-        return write({ pem, version: 1, pages: pagesFromLedger(io, ledger, { since, until: to, ...prefix, signal }) });
+        const { logFromLedger, pagesFromLedger } = await import("./from-ledger.js");
+        const period = { since, until: to, ...prefix, signal };
+        const pages =
+          flags.log === undefined ? pagesFromLedger(io, ledger, period) : logFromLedger(io, ledger, period, flags.log);
+        return write({ pem, version: 1, pages });
       }
       return withProofs(flags, async (proofs, client, { pem }) => {
         const until = await proofs.endOfPeriod({ until: to, signal }).catch(explainOldNode);
@@ -44,7 +49,7 @@ export function exportPeriod(io: Io, flags: ExportFlags, more: RecordFlags, ledg
         const trust = { serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) };
         await write(async function* (onPage) {
           // The command adds the checkpoint afterwards, so a file is left if witnesses fail.
-          const made = client.report({ ...asked, ...trust, checkpoints: false, onPage });
+          const made = logIn(client, flags.log).report({ ...asked, ...trust, checkpoints: false, onPage });
           yield* decodeTextStream(await made.catch(callers ? explainCallers : undefined));
         });
       });

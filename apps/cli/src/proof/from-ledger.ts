@@ -6,8 +6,10 @@ import {
   type LedgerExportPage,
   proveFromLedger,
 } from "@sealane/operate";
+import { isUnusedLog } from "@sealane/verify/internal";
 import type { ProofFacts } from "@sealane/verify/parts";
 import { errorCode, errorMessage } from "@sealane/wire";
+import { isKeyOfLog, NO_EVENTS, narrowPrefix, prefixOfLog, sharedPrefixText } from "@sealane/wire/internal";
 import { CliError } from "../cli-error.js";
 import { nativeSuite, readCertificate } from "../inputs.js";
 import type { Io } from "../io.js";
@@ -46,6 +48,24 @@ export async function* pagesFromLedger(
     }
   } catch (error) {
     explainLedger(error);
+  }
+}
+
+/** Like `pagesFromLedger`, for the events of one log and nothing else. */
+export async function* logFromLedger(
+  io: Io,
+  flags: LedgerFlags,
+  period: Pick<LedgerExportOptions, "since" | "until" | "signal">,
+  name: string,
+): AsyncGenerator<LedgerExportPage, void> {
+  const log = prefixOfLog(name);
+  if (log === undefined) throw new CliError("the name of a log is a text that is not empty");
+  // Only a node knows beforehand whether other keys begin with the wide prefix.
+  const prefix = narrowPrefix(log);
+  for await (const page of pagesFromLedger(io, flags, { ...period, prefix })) {
+    if (!page.changes.every(({ key }) => isKeyOfLog(key, log))) throw new CliError(sharedPrefixText(prefix));
+    if (page.facts !== undefined && isUnusedLog(page.facts)) throw new CliError(`this ${NO_EVENTS}. Check its name`);
+    yield page;
   }
 }
 

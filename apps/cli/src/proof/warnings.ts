@@ -1,6 +1,5 @@
 /** Tells the maker of a true file that it may not answer the query that was meant. */
-import { spellingAdvice } from "@sealane/client/internal";
-import { isUnusedPrefix, keyDifference, RECORDS_MAP, readingOf } from "@sealane/verify/internal";
+import { keyDifference, RECORDS_MAP, readingOf } from "@sealane/verify/internal";
 import { type AuditFacts, type ProofFacts, type StateFacts, visibleText } from "@sealane/verify/parts";
 import type { Io } from "../io.js";
 
@@ -8,11 +7,6 @@ import type { Io } from "../io.js";
 export function warnOfUnusedMap(io: Io, { map, keyCodecs }: Pick<ProofFacts, "map" | "keyCodecs">): void {
   if (keyCodecs?.length !== 0 || map === RECORDS_MAP) return;
   io.warnLine(visibleText(`sealane: the map ${JSON.stringify(map)} has never had an entry. Check its name.`));
-}
-
-export function warnOfUnusedPrefix(io: Io, facts: AuditFacts | StateFacts): void {
-  if (isUnusedPrefix(facts))
-    io.warnLine(`sealane: no key has this prefix. ${spellingAdvice(new TextDecoder().decode(facts.prefix))}.`);
 }
 
 /** @param typed - The key or the prefix on the command line. */

@@ -2,6 +2,7 @@
 import type { Client } from "@sealane/client";
 import { cellText, columnsOf, decoded } from "@sealane/verify/parts";
 import { base64, type CodecForm, CsvCells, codecRecordOf } from "@sealane/wire";
+import { endsInName, NEEDS_SEPARATOR } from "@sealane/wire/internal";
 import type * as views from "../views.js";
 import { ask, type HistoryPage, keysPage } from "./maps.js";
 import { ConsoleError } from "./problems.js";
@@ -19,12 +20,15 @@ const BYTE_ORDER_MARK = "\ufeff";
 export async function csvFile(client: Client, question: Question): Promise<views.Download> {
   const rows: { key: string; txId: string; value: string; members: ReadonlyMap<string, string> | undefined }[] = [];
   const names = new Set<string>();
+  const { prefix = "", index } = question.fields;
+  const isAmbiguous = index === undefined && endsInName(prefix);
   let chars = 0;
   let after: string | undefined;
   do {
     const { entries, next } = await keysPage(client, question, after, PAGE_KEYS);
     for (const { key, value: begin, txId, isCut, codecs } of entries) {
       const forms = codecRecordOf(codecs);
+      if (isAmbiguous && (forms.key ?? "text") === "text") throw new ConsoleError("bad-question", NEEDS_SEPARATOR);
       const value = textOf(isCut ? await wholeValue(client, question, key, txId) : begin, forms.value);
       let members = (forms.value ?? "json") === "json" ? columnsOf(value) : undefined;
       if (new Set([...names, ...(members?.keys() ?? [])]).size > COLUMNS_MAX) members = undefined;

@@ -13,13 +13,13 @@ export async function listEvents(
   client: LinkedClient,
   { fields, signal }: Question,
 ): Promise<views.Page<views.Event | views.Restore>> {
-  const { caller, tag, prefix, next: after } = fields;
+  const { caller, tag, log, prefix, next: after } = fields;
   // The extra event shows that there is another page.
   const asked = {
     ...periodIn(fields),
     caller,
     tag,
-    ...(prefix && { prefix }),
+    ...(prefix !== undefined && { prefix }),
     after,
     newestFirst: true,
     limit: EVENTS_PER_PAGE + 1,
@@ -29,7 +29,8 @@ export async function listEvents(
   const onRestore: EventsOptions["onRestore"] = ({ txId, from, to }) =>
     void items.push({ txId, from: Date.parse(from), to: Date.parse(to) });
   let [count, last, shown]: [number, string | null, number] = [0, null, 0];
-  for await (const event of client.events?.({ ...asked, onRestore }) ?? []) {
+  const source = log === undefined ? client : client.log?.(log);
+  for await (const event of source?.events?.({ ...asked, onRestore }) ?? []) {
     // A restore after the last event of this page begins the next one.
     if (count === EVENTS_PER_PAGE) return { items: items.slice(0, shown), next: last };
     [count, last, shown] = [count + 1, event.key, items.push(shownEvent(event))];

@@ -60,7 +60,7 @@ function fieldText(label: string, text: string): string {
 
 export async function auditFile(link: Link, question: Question): Promise<views.Evidence> {
   const { fields, signal } = question;
-  const { map, prefix } = fields;
+  const { map, log, prefix } = fields;
   const endpoint = `${mapPath(question)}/changes`;
   const seen: { facts?: ExportFacts | undefined; bytes: number } = { bytes: 0 };
   const onPage: ReportOptions["onPage"] = ({ changes, facts }) => {
@@ -69,20 +69,29 @@ export async function auditFile(link: Link, question: Question): Promise<views.E
     for (const { key, value } of changes) seen.bytes += key.length + (value?.length ?? 0);
     if (seen.bytes > FILE_BYTES_MAX) throw tooLarge(endpoint);
   };
-  const content = await textOf(
-    report(link, { ...periodIn(fields), ...(prefix && { prefix }), endpoint, signal, onPage }),
-  )
+  const asked = { ...periodIn(fields), signal, onPage };
+  const scope = { ...(prefix !== undefined && { prefix }), endpoint };
+  const content = await textOf(log === undefined ? report(link, { ...asked, ...scope }) : logReport(link, log, asked))
     .catch(explainRefusal)
     .catch(explainOldNode);
   if (content === undefined) throw tooLarge(endpoint);
   const { facts } = seen;
-  if (facts === undefined || facts.map !== map || !equalBytes(facts.prefix, utf8(prefix ?? "")))
+  if (facts === undefined || facts.map !== map || (log === undefined && !equalBytes(facts.prefix, utf8(prefix ?? ""))))
     throw new ConsoleError("wrong-answer", OTHER_QUESTION);
   const fileName = `audit-${new Date(facts.until).toISOString().slice(0, 10)}.html`;
   const description = describeExport(facts, { now: Date.now() });
   // In a key or a value, these quotes would be escaped.
   const unchecked = content.includes('"timestamps":[{"') ? [TIMESTAMPS_UNCHECKED] : [];
   return { ...description, parts: [...unchecked, ...description.parts], fileName, content };
+}
+
+async function* logReport(
+  { client, pem }: Link,
+  name: string,
+  options: Pick<ReportOptions, "from" | "to" | "signal" | "onPage">,
+): AsyncGenerator<Uint8Array, void> {
+  if (client.log === undefined) throw new ConsoleError("bad-question", "this ledger has no logs");
+  yield* await client.log(name).report({ ...options, serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) });
 }
 
 async function* report(
@@ -93,11 +102,11 @@ async function* report(
   if (client.report !== undefined)
     return yield* await client.report({ ...options, serviceCertificate: pem, crypto: suiteCrypto(nativeSuite) });
   // Any `ProvingClient` can give the pages, though without time stamps.
-  const { from: since = new Date(0), to, prefix, endpoint, signal, onPage } = options;
+  const { from: since = new Date(0), to, signal, onPage, ...scope } = options;
   const proofs = proofsOf(link);
   const until = await proofs.endOfPeriod({ until: to, signal });
   yield utf8(auditFileStart(pem));
-  for await (const { page, ...read } of proofs.pages({ since, until, ...(prefix && { prefix }), endpoint, signal })) {
+  for await (const { page, ...read } of proofs.pages({ since, until, ...scope, signal })) {
     onPage?.(read);
     yield utf8(auditFilePage(page));
   }

@@ -37,7 +37,7 @@ export interface LinkOptions extends Pick<ConnectOptions, "attested" | "clientCe
 }
 
 /** The option `ledger` may be a client that lacks these verbs. */
-export type LinkedClient = ProvingClient & Partial<Pick<RecordsClient, "events" | "report">>;
+export type LinkedClient = ProvingClient & Partial<Pick<RecordsClient, "events" | "report" | "log">>;
 
 export class Link {
   readonly explain: Explain;

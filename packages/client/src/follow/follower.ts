@@ -34,6 +34,8 @@ export interface FollowOptions {
   readonly crypto?: ReceiptCrypto | undefined;
   /** The path of an application's `changes` endpoint, with its parameters. Default: the records. */
   readonly endpoint?: string | undefined;
+  /** Only the events of the log with this name. */
+  readonly log?: string | undefined;
   /** Only records whose keys begin with this text. */
   readonly prefix?: string | undefined;
   /** The first seqno, if there is no cursor yet. Default 1. */
@@ -58,7 +60,7 @@ export interface FollowOptions {
 }
 
 export const OF_A_FOLLOWER: Known<FollowOptions> = {
-  ...{ endpoint: ANY, prefix: ANY, from: ANY, after: ANY, watch: FLAG, signal: ANY, timeoutMs: ANY },
+  ...{ endpoint: ANY, log: ANY, prefix: ANY, from: ANY, after: ANY, watch: FLAG, signal: ANY, timeoutMs: ANY },
   ...{ retryForMs: ANY, onRetry: ANY, clock: ANY, ...OF_TRUST },
 };
 
@@ -166,7 +168,8 @@ export class Follower {
     const hasRoot = typeof root === "string" && isConsistencyReceipt(root);
     if (format !== CURSOR_FORMAT || !hasNext || !hasRoot)
       throw bad('is damaged, or from a later release. Restore it, or remove it and give "after"');
-    if (source !== this.#source.path) throw bad("is for another endpoint or prefix. Give each its own table or cursor");
+    if (source !== this.#source.path)
+      throw bad("is for another endpoint, log or prefix. Give each its own table or cursor");
     return { next, root };
   }
 

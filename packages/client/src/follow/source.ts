@@ -6,7 +6,7 @@ import { endpointPath } from "../endpoint-path.js";
 import { ClientError, malformed } from "../errors.js";
 import { neverHad, requireInOrder } from "../history.js";
 import type { Client } from "../interface.js";
-import { keysIn, requireWithin, warnOfEmptyPrefix } from "../prefix.js";
+import { keysIn, prefixIn, prefixOfName, requireWithin } from "../prefix.js";
 import { withQuery } from "../requests.js";
 
 /** What one committed transaction has done to the keys that are followed. */
@@ -39,18 +39,18 @@ export class Source {
   /** @throws {ClientError} `malformed`. */
   constructor(
     client: Pick<Client, "call" | "status">,
-    options: Pick<CallOptions, "signal"> & Partial<Record<"endpoint" | "prefix", string | undefined>>,
+    options: Pick<CallOptions, "signal"> & Partial<Record<"endpoint" | "prefix" | "log", string | undefined>>,
   ) {
-    const { endpoint, prefix, signal } = options;
-    if (endpoint === undefined) warnOfEmptyPrefix("a follower", options);
+    const { endpoint, log, signal } = options;
+    const prefix = prefixIn("a follower", options);
+    const ofLog = "log" in options ? prefixOfName(log) : undefined;
     // Only the application knows whether its endpoint reads such a parameter.
-    if (endpoint !== undefined && prefix !== undefined)
-      throw malformed('"prefix" is for records. Write the parameters of an endpoint into its path');
-    this.path =
-      endpoint === undefined ? withQuery("/changes", { prefix: prefix || undefined }) : endpointPath(endpoint);
+    if ([endpoint, prefix, log].filter((each) => each !== undefined).length > 1)
+      throw malformed('give one of "log", "prefix" and "endpoint". Write the parameters of an endpoint into its path');
+    this.path = endpoint === undefined ? withQuery("/changes", { prefix, log }) : endpointPath(endpoint);
     this.#client = client;
     this.#options = { signal };
-    this.#prefix = prefix;
+    this.#prefix = prefix ?? ofLog;
   }
 
   /** @param to - A committed seqno. */

@@ -1,7 +1,11 @@
 /** Joins checked pages into the text of a report (docs/spec/proofs.md §7). */
 import { auditFileEnd, auditFilePage, auditFileStart } from "@sealane/receipt/audit";
 import { CALLERS_LINE, membersIn } from "@sealane/verify/parts";
+import { malformed } from "../errors.js";
 import type { ExportPage, ProvenChange } from "../proofs.js";
+
+const NO_CALLERS =
+  'a report with a prefix may be for one customer, and "callers" would show all users. Leave that option out';
 
 export interface FileSource<Facts> {
   readonly pem: string;
@@ -10,7 +14,7 @@ export interface FileSource<Facts> {
   readonly title?: string | undefined;
   readonly issuer?: string | undefined;
   readonly timeZone?: string | undefined;
-  /** The records of all users. A file with a prefix is for one customer, so it never gets them. */
+  /** The records of all users. A file with a prefix is for one customer, so it refuses them. */
   readonly callers?: AsyncIterable<ExportPage> | undefined;
   readonly pages: AsyncIterable<ExportPage<Facts>>;
   /** Gives the lines that follow each page, and adds what they show to the facts. */
@@ -28,11 +32,11 @@ export async function* fileParts<Facts>(
   for await (const { page, ...read } of pages) {
     if (start === undefined) {
       // The page has the prefix that counts, because an endpoint may choose one itself.
-      const users = callers !== undefined && membersIn(page).prefix === "" ? callers : undefined;
+      if (callers !== undefined && membersIn(page).prefix !== "") throw malformed(NO_CALLERS);
       const head = { title, issuer, timeZone, hasDetails: details !== undefined };
-      start = auditFileStart(pem, { version: users === undefined ? version : 2, ...head });
-      if (users !== undefined) start += auditFilePage(CALLERS_LINE);
-      for await (const each of users ?? []) {
+      start = auditFileStart(pem, { version: callers === undefined ? version : 2, ...head });
+      if (callers !== undefined) start += auditFilePage(CALLERS_LINE);
+      for await (const each of callers ?? []) {
         yield start + auditFilePage(each.page);
         start = "";
       }

@@ -20,7 +20,7 @@ export class LogNotices {
   readonly book: NoticeBook<ListedNotice> = new NoticeBook();
   readonly #client: Client;
   readonly #call: CallOptions;
-  readonly #query: Readonly<Record<string, string | undefined>>;
+  #query: Readonly<Record<string, string | undefined>>;
   #after: string | undefined;
 
   /** @param since - The start of the report. No earlier notice counts for any of its events. */
@@ -36,7 +36,12 @@ export class LogNotices {
     for (let hasMore = true; hasMore;) {
       const query = { ...this.#query, after: this.#after };
       const answer = await this.#client.call("GET /events", { ...this.#call, query }).catch(explainNoEvents);
-      const { events, next } = parseEventsPage(answer);
+      const { events, next, isUnknownLog } = parseEventsPage(answer);
+      if (isUnknownLog) {
+        // The prefix of the report covers several logs.
+        this.#query = { ...this.#query, prefix: undefined };
+        continue;
+      }
       for (const { key, value, txId } of events) {
         const [erasure, log] = [erasureOf(value), eventKeyIn(key)?.log];
         if (erasure === undefined || log === undefined) continue;

@@ -7,6 +7,9 @@ import type { TrustOptions } from "../evidence-types.js";
 /** `new Response`, `writeFile` and `pipeline` all take it. */
 export type ReportStream = ReadableStream<Uint8Array> & AsyncIterable<Uint8Array>;
 
+/** The handle of a log gives its prefix under this name, which no program has. */
+export const OF_LOG: unique symbol = Symbol("log");
+
 type DetailsRow = { readonly digest: string; readonly salt: string; readonly text: string };
 
 export interface Reporting {
@@ -29,7 +32,9 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   readonly from?: Date | undefined;
   /** The first time that is not part of the period. If it is missing or to come, that is now. */
   readonly to?: Date | undefined;
-  /** Only the keys that begin so. The prefix of a log needs its slash. For all, leave it out. */
+  /** @internal */
+  readonly [OF_LOG]?: string;
+  /** Only the keys that begin so. It ends with a separator, such as a slash. For a log, use `log`. */
   readonly prefix?: string | undefined;
   /** Nothing signs the title and the issuer. Each has at most 200 characters. */
   readonly title?: string | undefined;
@@ -45,8 +50,8 @@ export interface ReportOptions extends CallOptions, TrustOptions {
    */
   readonly record?: boolean | undefined;
   /**
-   * Adds the roles and credentials of all users of the service, unless the file has a prefix. A
-   * file always names its callers.
+   * Adds the roles and credentials of all users of the service, so a file with a prefix refuses
+   * it. A file always names its callers.
    */
   readonly callers?: boolean | undefined;
   /**
@@ -65,7 +70,7 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   readonly checkpoints?: { readonly log: LogSource; readonly policy?: string | undefined } | false | undefined;
   /**
    * Hears of each checked page. The `facts` of the last one say whether the period is complete.
-   * Without this function, the process gets a warning if it is not, or if no key has the prefix.
+   * Without this function, the process gets a warning if it is not.
    */
   readonly onPage?:
     | ((page: {

@@ -32,7 +32,6 @@ import { hasPrefix } from "./page-room.js";
 /** A page reads in order, and looks at one signature for each level of the tree. */
 const WINDOWS_MAX = 8;
 const WINDOW_BYTES = 1_048_576;
-const SLASH = 0x2f;
 
 export interface LedgerProverOptions {
   readonly suite: CryptoSuite;
@@ -53,9 +52,9 @@ export interface FromLedger<T> {
   readonly undecided: number;
   readonly hasMap: boolean;
   /** Set if a period has events of a log with a name, and that name begins with the prefix. */
-  readonly hasNamedLog?: true;
-  /** Set if the prefix and a slash begin the name of a log. */
-  readonly hasLogWithSlash?: true;
+  readonly hasLongerLog?: true;
+  /** Set if a log has exactly this prefix. */
+  readonly hasOwnLog?: true;
 }
 
 /** What a walk knows after some entry. */
@@ -73,8 +72,8 @@ interface Survey {
   /** The codecs of the map's keys in the time of the question, and at the end of the ledger. */
   codecs: readonly KeyCodec[];
   lastCodecs: readonly KeyCodec[];
-  hasNamedLog?: true;
-  hasLogWithSlash?: true;
+  hasLongerLog?: true;
+  hasOwnLog?: true;
   /** Set once a key with the prefix was written. */
   hasKeys?: true;
 }
@@ -138,7 +137,7 @@ export async function provePeriod(
     { map, prefix: given, since, at, events },
     options,
   );
-  const { lastChange, firstStamp, recoveries, hasNamedLog, hasLogWithSlash, hasKeys } = survey;
+  const { lastChange, firstStamp, recoveries, hasLongerLog, hasOwnLog, hasKeys } = survey;
   const prefix = bytesOf(period.prefix, survey, "prefix");
   const { keyCodecs } = needOfPrefix(map, prefix, codecsFor(prefix, survey, "prefix"));
   const question = {
@@ -161,7 +160,7 @@ export async function provePeriod(
       if (cursor === undefined) return;
     }
   }
-  return { ...found, ...(hasNamedLog && { hasNamedLog }), ...(hasLogWithSlash && { hasLogWithSlash }), made: pages() };
+  return { ...found, ...(hasLongerLog && { hasLongerLog }), ...(hasOwnLog && { hasOwnLog }), made: pages() };
 }
 
 /** Before its first write, a map lacks every key under any codec. */
@@ -263,8 +262,8 @@ function note(survey: Survey, entry: DecodedEntry, { map, key, prefix, since, at
     if (keys.length > 0 && map === RECORDS_MAP) {
       events?.add(entry, keys);
       const logs = writesOf(writeSet, EVENTS_TABLE)?.filter(([id]) => id[0] !== 0 && hasPrefix(id, prefix)) ?? [];
-      if (isInPeriod && !isLater && logs.length > 0) survey.hasNamedLog = true;
-      if (logs.some(([id]) => id[prefix.length] === SLASH)) survey.hasLogWithSlash = true;
+      if (isInPeriod && !isLater && logs.some(([id]) => id[prefix.length] !== 0)) survey.hasLongerLog = true;
+      if (logs.some(([id]) => id[prefix.length] === 0)) survey.hasOwnLog = true;
     }
   }
   if (key === undefined || survey.next > 0) return;

@@ -134,6 +134,8 @@ export interface KeyHistory {
 /** The keys of a map that begin alike, and whose committed changes a client asks for. */
 export interface MapHistory extends Pick<KeyHistory, "map" | "show" | "hidesCallers" | "namesCodecs"> {
   readonly prefix: Uint8Array;
+  /** @internal The prefix of a log. The answer then shows no other key than those of its events. */
+  readonly log?: string;
   /** @internal No key was ever longer than this prefix, so an export can follow one trail. */
   readonly isWholeKey?: boolean;
   /** Turns a key into JSON. */

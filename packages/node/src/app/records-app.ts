@@ -5,17 +5,17 @@ import { formatTxId, utf8 } from "@sealane/wire";
 import { BATCH_RECORDS_MAX, isRecordKey, isStoredKey, type RecordAnswer } from "@sealane/wire/api";
 import { shape } from "@sealane/wire/internal";
 import { RequestError } from "../base/errors.js";
-import { isDescending, numberIn } from "../base/query.js";
+import { emptyParameter, isDescending, numberIn } from "../base/query.js";
 import { nameOf } from "../base/routing.js";
 import { defineApp } from "./app.js";
 import { everyone } from "./callers.js";
 import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
-import { changes, history, read, write } from "./endpoint.js";
+import { history, read, write } from "./endpoint.js";
 import { keyHolders } from "./log/gate.js";
 import { DEFAULT_APP } from "./ownership.js";
 import { runBatch } from "./records/batch.js";
 import { changed, conditionOf, fits, remove, store } from "./records/change.js";
-import { appendEndpoint, eventsEndpoint, ownEventEndpoint } from "./records/event-endpoints.js";
+import { appendEndpoint, changesEndpoint, eventsEndpoint, ownEventEndpoint } from "./records/event-endpoints.js";
 import { bodyWith, PAGE_BYTES_MAX, PAGE_RECORDS_MAX, recordKey, records } from "./records/stored.js";
 import { detailed } from "./reply.js";
 
@@ -23,14 +23,14 @@ const RANGE = ["from", "to", "limit", "order", "watch", "times", "after", "posit
 /** The parameters after `?`. Others are refused, so no mistyped condition is ignored. */
 const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
   "GET /records": ["prefix", "after", "limit", "order"],
-  "GET /changes": ["prefix", ...RANGE, "proof", "proofVersion", "record", "since", "until", "at", "cursor"],
+  "GET /changes": ["log", "prefix", ...RANGE, "proof", "proofVersion", "record", "since", "until", "at", "cursor"],
   "GET /records/:key/history": [...RANGE, "at", "proof", "proofVersion", "record"],
   "PUT /records/:key": ["if"],
   "DELETE /records/:key": ["if"],
   "POST /records": ["if", "atomic"],
-  "POST /events": ["prefix", "follows"],
-  "GET /events": ["prefix", "caller", "tag", "since", "until", "after", "limit", "order"],
-  "GET /events/own/:txId": ["prefix"],
+  "POST /events": ["log", "prefix", "follows"],
+  "GET /events": ["log", "prefix", "caller", "tag", "since", "until", "after", "limit", "order"],
+  "GET /events/own/:txId": ["log", "prefix"],
 };
 
 const app = defineApp({
@@ -44,6 +44,7 @@ const app = defineApp({
     "GET /records": read({
       allow: everyone,
       handler(state, { query }) {
+        if (query.prefix === "") throw emptyParameter("prefix");
         const { prefix = "", after, limit, order } = query;
         const reverse = isDescending(order);
         const most = numberIn({ limit }, "limit", PAGE_RECORDS_MAX) ?? 100;
@@ -61,11 +62,7 @@ const app = defineApp({
       },
     }),
     /** Lists what each transaction has changed. `prefix` selects the keys that begin so. */
-    "GET /changes": changes({
-      allow: everyone,
-      map: records,
-      prefix: ({ query }) => query.prefix ?? "",
-    }),
+    "GET /changes": changesEndpoint,
     "GET /records/:key": read({
       allow: everyone,
       conditional: true,

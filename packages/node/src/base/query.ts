@@ -94,3 +94,8 @@ export function isDescending(order = "ascending"): boolean {
   if (order === "ascending" || order === "descending") return order === "descending";
   throw malformed('The parameter "order" must be "ascending" or "descending".');
 }
+
+/** An unset variable gives an empty parameter, which must not stand for everything. */
+export function emptyParameter(name: string): Error {
+  return malformed(`The parameter "${name}" is empty. Give it a value, or leave it out.`);
+}

@@ -95,7 +95,7 @@ const RECORDS_REQUESTS: Requests = {
   "GET /records/:key/history as a proof": ["/records/ship/history?proof=true&at=2.2"],
   "GET /changes": ["/changes?prefix=s&from=1&limit=3&times=true"],
   "GET /changes as an export": [
-    "/changes?proof=true&prefix=s&since=1970-01-01T00:00:00Z&until=2026-01-01T00:00:00Z&cursor=0-1-0",
+    "/changes?proof=true&prefix=s-&since=1970-01-01T00:00:00Z&until=2026-01-01T00:00:00Z&cursor=0-1-0",
   ],
   "POST /events": ["/events?prefix=a%2F", { value: { total: 900 } }],
   "GET /events": ["/events?prefix=a%2F&caller=ada&since=1970-01-01T00:00:00Z&limit=3&order=descending"],

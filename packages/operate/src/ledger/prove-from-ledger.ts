@@ -12,7 +12,7 @@ import {
 } from "@sealane/ledger/proof";
 import { suiteCrypto } from "@sealane/ledger/receipt";
 import { formatTxId, parseTxId, WireError } from "@sealane/wire";
-import { isDate } from "@sealane/wire/internal";
+import { endsInName, isDate, logCoveredBy, NEEDS_SEPARATOR, sharedPrefixText } from "@sealane/wire/internal";
 import { OperateError, requireOptions } from "../errors.js";
 import { openCommitted } from "./committed-ledger.js";
 
@@ -106,12 +106,18 @@ export async function* exportFromLedger(options: LedgerExportOptions): AsyncGene
   const question = { map, prefix: textOrBytes(prefix, "prefix"), since, until };
   if ("prefix" in options && prefix.length === 0)
     throw new OperateError("bad-option", 'the option "prefix" is empty. For all keys, leave it out');
+  const isAmbiguous = typeof prefix === "string" && endsInName(prefix);
+  if (isAmbiguous && map === "records") throw new OperateError("bad-option", NEEDS_SEPARATOR);
   const { source, checks, trust } = await open(options);
   const found = await provePeriod(source, question, checks);
-  // The prefix `shop-1` would show the events of `shop-10/`.
-  if (found.hasNamedLog && typeof prefix === "string" && /[^/]$/.test(prefix)) {
-    const advice = found.hasLogWithSlash ? `For one log, give "${prefix}/"` : "Give a log's whole name, with its slash";
-    throw new OperateError("bad-option", `this prefix would show every log whose name begins so. ${advice}`);
+  // The prefix `shop-` would show the events of `shop-10/`, and the log `acme/` those of `acme/eu/`.
+  if (found.hasLongerLog && typeof prefix === "string" && prefix !== "") {
+    if (logCoveredBy(prefix) === undefined)
+      throw new OperateError(
+        "bad-option",
+        "this prefix would show every log whose name begins so. Give a log's whole name",
+      );
+    if (found.hasOwnLog || !prefix.endsWith("/")) throw new OperateError("bad-option", sharedPrefixText(prefix));
   }
   const end = endOf(found, map);
   if (since > found.time)
@@ -119,7 +125,11 @@ export async function* exportFromLedger(options: LedgerExportOptions): AsyncGene
   const check = new ExportCheck(trust);
   for await (const page of found.made) {
     const changes = await check.add(page);
-    yield { page, changes, time: check.time, facts: check.cursor === null ? await check.end() : undefined, end };
+    const facts = check.cursor === null ? await check.end() : undefined;
+    // Only the last page says whether the keys of another map are text.
+    if (isAmbiguous && facts?.keyCodecs?.every((codec) => codec === "text" || codec === "plain"))
+      throw new OperateError("bad-option", NEEDS_SEPARATOR);
+    yield { page, changes, time: check.time, facts, end };
   }
 }
 

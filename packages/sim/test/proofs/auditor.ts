@@ -6,7 +6,7 @@ import type { Cluster } from "../../src/cluster.js";
 import type { SeededRandom } from "../../src/random.js";
 
 /** There are enough for a batch whose stamp keeps its commitment. */
-const KEYS = ["a", "b"].flatMap((group) => [1, 2, 3, 4, 5].map((number) => `${group}${number}`));
+const KEYS = ["a", "b"].flatMap((group) => [1, 2, 3, 4, 5].map((number) => `${group}-${number}`));
 /** A few values are so long that an export has several pages. */
 const LONG_TIMES = 30_000;
 
@@ -77,7 +77,7 @@ export class Auditor {
     const dice = random.float();
     if (dice < 0.1) {
       const since = random.pick([this.#began, someTime()]);
-      return { type: "export", prefix: random.pick(["", "", "a"]), since, until: Math.max(since + 1, time) };
+      return { type: "export", prefix: random.pick(["", "", "a-"]), since, until: Math.max(since + 1, time) };
     }
     if (dice < 0.2) return { type: "history", key, order: random.pick(["ascending", "descending"]) };
     if (dice < 0.3 && known !== undefined) return { type: "value", key, at: known.txId };
@@ -117,7 +117,7 @@ export class Auditor {
 function pathOf(asked: Asked): string {
   const iso = (ms: number) => new Date(ms).toISOString();
   if (asked.type === "export")
-    return `/notes?proof=true&prefix=${asked.prefix}&since=${iso(asked.since)}&until=${iso(asked.until)}`;
+    return `/notes?proof=true${asked.prefix && `&prefix=${asked.prefix}`}&since=${iso(asked.since)}&until=${iso(asked.until)}`;
   const path = `/notes/${asked.key}`;
   if (asked.type === "history") return `${path}?order=${asked.order}&limit=20&times=true`;
   if (asked.type === "value") return `${path}?at=${formatTxId(asked.at)}`;

@@ -4,6 +4,7 @@ import { withLongEscapes } from "@sealane/wire/internal";
 import type { Asked } from "../asked.js";
 import { askedBytes, keyText } from "../keys/asked-key.js";
 import { codecsText, RECORDS_MAP } from "../keys/key-codec.js";
+import { shownLog } from "../keys/log-of-file.js";
 import { type Reading, readingOf } from "../keys/reading.js";
 import { typedText } from "../keys/typed-key.js";
 import type { PagedFacts } from "../level.js";
@@ -28,7 +29,7 @@ export function keyWords(facts: PagedFacts, asked: Asked = {}): KeyWords {
   const { part, bytes, codecs, isEmpty } = reading;
   const isWholeMap = part === "prefix" && bytes.length === 0;
   const words = {
-    fields: isWholeMap ? [] : [spelled(keyField(reading))],
+    fields: isWholeMap || ("prefix" in facts && shownLog(facts) !== undefined) ? [] : [spelled(keyField(reading))],
     name: keyText(reading),
     inMap: facts.map === RECORDS_MAP ? "" : ` in the map ${quoted(facts.map)}`,
     doubt: "",

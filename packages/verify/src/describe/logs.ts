@@ -1,4 +1,7 @@
 /** Says what the numbers of a file's events show, and what its signer has noted. */
+import { logCoveredBy, nameOfLog } from "@sealane/wire/internal";
+import { RECORDS_MAP } from "../keys/key-codec.js";
+import { shownLog } from "../keys/log-of-file.js";
 import type { ExportFacts, Fault, Numbering, NumberRange, StateFacts } from "../proof/facts.js";
 import { isBroken } from "../proof/numbering.js";
 import { quoted } from "../visible-text.js";
@@ -44,8 +47,14 @@ export function isBeforeLedger(facts: ExportFacts | StateFacts): boolean {
 }
 
 /** A misspelled prefix gives a true file without any change. */
-export function isUnusedPrefix(facts: ExportFacts | StateFacts): boolean {
+function isUnusedPrefix(facts: ExportFacts | StateFacts): boolean {
   return facts.hasNoKeys === true && rowsOf(facts).rows === 0 && facts.keyCodecs?.length !== 0;
+}
+
+/** Whether the file has the prefix of a log, which no record has. */
+export function isUnusedLog(facts: ExportFacts | StateFacts): boolean {
+  const isOfLog = facts.map === RECORDS_MAP && logCoveredBy(new TextDecoder().decode(facts.prefix)) !== undefined;
+  return isOfLog && facts.hasNoKeys === true && rowsOf(facts).rows === 0;
 }
 
 function rowsOf(facts: ExportFacts | StateFacts): { readonly rows: number; readonly noun: string } {
@@ -55,7 +64,10 @@ function rowsOf(facts: ExportFacts | StateFacts): { readonly rows: number; reado
 function countOf(facts: ExportFacts | StateFacts, prefix: string): string {
   const { numbering, isUnsigned } = facts;
   const { rows, noun } = rowsOf(facts);
-  const scope = facts.prefix.length === 0 ? "" : `${noun === "key" ? "" : " of keys"} with the prefix ${prefix}`;
+  const name = shownLog(facts);
+  const inLog = name === undefined ? undefined : ` in the log ${quoted(name)}`;
+  const withPrefix = `${noun === "key" ? "" : " of keys"} with the prefix ${prefix}`;
+  const scope = facts.prefix.length === 0 ? "" : (inLog ?? withPrefix);
   const plain = counted(rows, noun) + scope + (isUnusedPrefix(facts) ? ", which no key has" : "");
   if (numbering === undefined) return plain;
   const { isMarked, events, logs, ranges, faults, faultCount, lookalikes, unfollowed } = numbering;
@@ -71,7 +83,7 @@ function countOf(facts: ExportFacts | StateFacts, prefix: string): string {
   if (unfollowed > 0) own += ", whose numbers were not all followed";
   else if (faultCount === 0) own = `${logs === 1 && ranges[0] ? rangeText(ranges[0], "event") : own}, without a gap`;
   const others = rows > events ? `, and ${counted(rows - events, `other ${noun}`)}` : "";
-  return own + others + (facts.prefix.length === 0 ? "" : `, under the prefix ${prefix}`) + ending;
+  return own + others + (facts.prefix.length === 0 ? "" : `,${inLog ?? ` under the prefix ${prefix}`}`) + ending;
 }
 
 function rangeFields(numbering: Numbering | undefined): Field[] {
@@ -119,5 +131,5 @@ function rangeText({ first, last }: NumberRange, noun: string): string {
 }
 
 function logName({ log }: NumberRange): string {
-  return log === "" ? "the log without a prefix" : quoted(log);
+  return log === "" ? "the log without a prefix" : quoted(nameOfLog(log) ?? log);
 }

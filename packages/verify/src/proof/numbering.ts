@@ -2,7 +2,7 @@
  * Follows the numbers of each log through the pages of an export or a state (docs/spec/proofs.md
  * §5.11). The ledger proves the keys, and so the numbers. The signer says which keys are events.
  */
-import { type EventKey, eventKeyIn } from "@sealane/wire/internal";
+import { type EventKey, eventKeyIn, logCoveredBy } from "@sealane/wire/internal";
 import { RECORDS_MAP } from "../keys/key-codec.js";
 import { type ExportPage, marksEvents, type StatePage } from "./document.js";
 import { malformed } from "./errors.js";
@@ -59,7 +59,8 @@ export class NumberCheck {
     const { events, faultCount, lookalikes } = this.#counts;
     if (events + faultCount + lookalikes === 0) return {};
     const hasStart = "at" in page || (page.since <= (page.began ?? 0) && page.hasOlder === undefined);
-    const prefix = decoder.decode(page.prefix);
+    const given = decoder.decode(page.prefix);
+    const prefix = logCoveredBy(given) ?? given;
     const ranges: NumberRange[] = [];
     const gaps: Fault[] = [];
     let gapCount = 0;

@@ -44,11 +44,15 @@ const EventsPage = knownFields({
   ),
   /** The `after` of the next page. Null after the last one. */
   next: nullable(Key),
-  /** No event has ever had this prefix. */
+  /** This very log has never had an event. */
   isUnknownLog: optional(oneOf(true)),
+  /** Other keys begin with the prefix of this log, so its report needs the narrow prefix. */
+  sharesPrefix: optional(oneOf(true)),
   /** The restores within this page. Each happened after the first `index` events. */
   restores: optional(list(knownFields({ txId: TxIdText, from: Time, to: Time, index: integer(0) }), EVENTS_PAGE_MAX)),
 });
+
+export const NO_EVENTS = "log has never had an event";
 
 /** Why an append with a known id is refused. @param key - That of the first event. */
 export function otherEventText(key: string): string {

@@ -1,5 +1,6 @@
 /** The appended events, the newest first. The log and the period also make a report. */
 import { useMemo, useState } from "preact/hooks";
+import type { Fields } from "../../views.js";
 import { usePages } from "../ask.js";
 import { Caller, Field, ListEnd, Time } from "../parts.js";
 import { changeView, view } from "../route.js";
@@ -14,11 +15,13 @@ import { ValueSummary } from "./summary.js";
 const MAP = "records";
 
 export function Events() {
-  const { tag, caller, since, until, key } = view.value;
-  const prefix = logOf(view.value.prefix);
+  const { log, tag, caller, since, until, key } = view.value;
   // Each search asks again, because new events may have come.
   const [searches, setSearches] = useState(0);
-  const fields = useMemo(() => ({ prefix, tag, caller, since, until }), [prefix, tag, caller, since, until, searches]);
+  const fields = useMemo(
+    () => ({ ...scopeOf(log), tag, caller, since, until }),
+    [log, tag, caller, since, until, searches],
+  );
   const events = usePages("events", fields);
   const subject = useMemo(() => (key === undefined ? undefined : { map: MAP, key }), [key]);
   const report = useEvidence("audit");
@@ -29,11 +32,11 @@ export function Events() {
   const [isUnfolded, setUnfolded] = useState(false);
   const search = (form: HTMLFormElement) => {
     const given = filtersIn(form);
-    const scope = { prefix: logOf(given.prefix), since: given.since, until: given.until };
-    changeView({ ...scope, tag: given.tag, caller: given.caller });
+    const period = { since: given.since, until: given.until };
+    changeView({ log: given.log, ...period, tag: given.tag, caller: given.caller });
     setSearches(searches + 1);
     setUnfolded(true);
-    return scope;
+    return { ...scopeOf(given.log), ...period };
   };
   const saveReport = (form: HTMLFormElement | null) => {
     if (!form?.reportValidity()) return;
@@ -52,7 +55,7 @@ export function Events() {
         )}
       </div>
       <div class={isUnfolded || isFiltered ? undefined : "folded"}>
-        <Filters label="Log (key prefix)" onApply={(_, form) => search(form)}>
+        <Filters label="Log" name="log" onApply={(_, form) => search(form)}>
           <Field label="Tag">
             <Input name="tag" type="search" shown={tag} />
           </Field>
@@ -116,20 +119,13 @@ export function Events() {
           ),
         )}
       </ol>
-      <ListEnd of={events} empty={`No event fits.${hintFor(prefix)}`} further="Show older events" />
+      <ListEnd of={events} empty="No event fits." further="Show older events" />
       {subject && <History name={undefined} subject={subject} onClose={() => changeView({ key: undefined })} />}
     </div>
   );
 }
 
-/** `ledger.log` encodes a name, and people type it as they know it. */
-function hintFor(prefix = ""): string {
-  const name = prefix.slice(0, -1);
-  const isPlain = /%|\p{Cs}/u.test(name) || encodeURIComponent(name) === name;
-  return isPlain ? "" : ` If your program gives this name to ledger.log, type ${encodeURIComponent(name)}.`;
-}
-
-/** People may leave out the slash. Without it, the report of `shop-1` would also have `shop-10`. */
-function logOf(typed: string | undefined): string | undefined {
-  return typed ? typed.replace(/\/?$/, "/") : undefined;
+/** A log such as `acme/eu/` has no name, so people type its prefix, with the last slash. */
+function scopeOf(typed: string | undefined): Fields {
+  return typed?.endsWith("/") ? { prefix: typed } : { log: typed };
 }

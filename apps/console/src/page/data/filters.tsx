@@ -12,10 +12,12 @@ const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
 export function Filters({
   onApply,
   label = "Key begins with",
+  name = "prefix",
   children,
 }: {
   readonly onApply: (fields: Fields, form: HTMLFormElement) => void;
   readonly label?: string | undefined;
+  readonly name?: string;
   readonly children: ComponentChildren;
 }) {
   return (
@@ -28,7 +30,7 @@ export function Filters({
         }}
       >
         <Field label={label}>
-          <Input name="prefix" type="search" shown={view.value.prefix} />
+          <Input name={name} type="search" shown={view.value[name]} />
         </Field>
         {children}
       </form>

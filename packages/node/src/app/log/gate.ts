@@ -4,7 +4,7 @@
  * does not depend on the flags of a node.
  */
 import type { Reader } from "@sealane/kv";
-import { eventKeyIn, vouchedName } from "@sealane/wire/internal";
+import { isKeyOfLog, logCoveredBy, prefixOfLog, vouchedName } from "@sealane/wire/internal";
 import { RequestError } from "../../base/errors.js";
 import { nameOf, type RoutePattern } from "../../base/routing.js";
 import { FENCE_BODY, type RoutedRequest } from "../accept.js";
@@ -55,13 +55,12 @@ const LIMITED: Readonly<Record<string, Check>> = {
   // Each call in it passes the gate too.
   "POST /tx": ({ mayAppend }) => mayAppend,
   // A fence names no log, and writes no event.
-  "POST /events": (rights, { query, body }) =>
-    rights.mayAppend && (body === FENCE_BODY || hasLog(rights, query.prefix)),
-  "GET /events/own/:txId": (rights, { query }) => rights.mayAppend && hasLog(rights, query.prefix),
+  "POST /events": (rights, { query, body }) => rights.mayAppend && (body === FENCE_BODY || hasLog(rights, query)),
+  "GET /events/own/:txId": (rights, { query }) => rights.mayAppend && hasLog(rights, query),
   // With `after`, a key could learn whether and when another log got an event.
-  "GET /events": (rights, { query: { prefix, after } }) =>
-    rights.mayRead && hasLog(rights, prefix) && (after === undefined || hasEvent(rights, after)),
-  "GET /changes": (rights, { query }) => rights.mayRead && hasLog(rights, query.prefix),
+  "GET /events": (rights, { query }) =>
+    rights.mayRead && hasLog(rights, query) && (query.after === undefined || hasEvent(rights, query.after)),
+  "GET /changes": (rights, { query }) => rights.mayRead && hasLog(rights, query),
   "GET /records": ({ mayRead, logs }) => mayRead && logs === undefined,
   "GET /records/:key": (rights, { params }) => rights.mayRead && hasEvent(rights, params.key),
   "GET /records/:key/history": (rights, { params }) => rights.mayRead && hasEvent(rights, params.key),
@@ -77,13 +76,13 @@ export function passGate(route: RoutePattern, request: RoutedRequest, caller: Ca
   if (!rights.isUnlimited && LIMITED[nameOf(route)]?.(rights, request) !== true) throw refusal(caller);
 }
 
-function hasLog({ logs }: KeyRights, prefix = ""): boolean {
-  return logs === undefined || logs.includes(prefix);
+/** The endpoints refuse a request that has both parameters. */
+function hasLog({ logs }: KeyRights, { log, prefix = "" }: RoutedRequest["query"]): boolean {
+  return logs === undefined || logs.includes((log === undefined ? logCoveredBy(prefix) : prefixOfLog(log)) ?? "");
 }
 
-/** The list of the log `acme/` also has the events of `acme/eu/`, and no role can name that one. */
 function hasEvent({ logs }: KeyRights, key = ""): boolean {
-  return logs === undefined || (eventKeyIn(key) !== undefined && logs.some((prefix) => key.startsWith(prefix)));
+  return logs === undefined || logs.some((prefix) => isKeyOfLog(key, prefix));
 }
 
 function refusal({ roles }: Caller): RequestError {

@@ -2,6 +2,8 @@
  * The roles of a user of `sealane/log`. Roles limit a key, so a key without a role may do
  * everything. `append` and `read` say what it may do, and `log:NAME` says where.
  */
+import { prefixOfLog } from "@sealane/wire/internal";
+
 const LOG_ROLE = "log:";
 
 export interface KeyRights {
@@ -17,8 +19,7 @@ export interface KeyRights {
 export function rightsOf(roles: readonly string[]): KeyRights {
   const [appends, reads] = [roles.includes("append"), roles.includes("read")];
   const isKnown = roles.every(isRole);
-  // `log` of the client turns a name into a prefix in the same way.
-  const logs = roles.filter(namesLog).map((role) => `${encodeURIComponent(role.slice(LOG_ROLE.length))}/`);
+  const logs = roles.filter(namesLog).flatMap((role) => prefixOfLog(role.slice(LOG_ROLE.length)) ?? []);
   return {
     isUnlimited: roles.length === 0,
     mayAppend: isKnown && (appends || !reads),
@@ -39,5 +40,5 @@ function isRole(role: string): boolean {
 }
 
 function namesLog(role: string): boolean {
-  return role.startsWith(LOG_ROLE) && role.length > LOG_ROLE.length;
+  return role.startsWith(LOG_ROLE) && prefixOfLog(role.slice(LOG_ROLE.length)) !== undefined;
 }

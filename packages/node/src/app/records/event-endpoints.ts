@@ -4,17 +4,29 @@
  */
 import type { Reader, Transaction } from "@sealane/kv";
 import { lastTime } from "@sealane/ledger/append";
-import { formatTxId, parseTxId } from "@sealane/wire";
+import { formatTxId, parseTxId, utf8 } from "@sealane/wire";
 import { isName, KEY_CHARS_MAX, nameRule } from "@sealane/wire/api";
-import { callerParts, EVENTS_PAGE_MAX, isCaller, shape } from "@sealane/wire/internal";
-import { malformed, RequestError } from "../../base/errors.js";
-import { isDescending, numberIn } from "../../base/query.js";
+import {
+  callerParts,
+  ERASURE_TAG,
+  EVENTS_PAGE_MAX,
+  isCaller,
+  isKeyOfLog,
+  logCoveredBy,
+  NO_EVENTS,
+  nameOfLog,
+  narrowPrefix,
+  shape,
+} from "@sealane/wire/internal";
+import { conflict, malformed, RequestError } from "../../base/errors.js";
+import { emptyParameter, isDescending, numberIn } from "../../base/query.js";
 import { openPeriodIn } from "../../base/query-times.js";
 import { type Formats, formatsIn, restores, SINGLE, serviceFormats, takesAnyData } from "../../base/tables.js";
 import { acceptWith, type Circumstances, type RoutedRequest } from "../accept.js";
 import { everyone, recordedId } from "../callers.js";
-import { describe, type ReadEndpoint, type WriteEndpoint } from "../endpoint.js";
+import { changes, describe, type HistoryEndpoint, type ReadEndpoint, type WriteEndpoint } from "../endpoint.js";
 import { requirePrevious } from "../follows.js";
+import { rightsOf } from "../log/roles.js";
 import { detailed } from "../reply.js";
 import { firstEventFrom } from "./event-entries.js";
 import {
@@ -25,6 +37,7 @@ import {
   logPrefix,
   repeatedEvent,
   rowOf,
+  sharesPrefix,
 } from "./event-log.js";
 import { restoresIn } from "./event-tables.js";
 import { PAGE_BYTES_MAX, records } from "./stored.js";
@@ -63,15 +76,43 @@ export const appendEndpoint: WriteEndpoint = { type: "write", description: descr
 export const eventsEndpoint: ReadEndpoint = { type: "read", description: describe(LIST), run: list };
 export const ownEventEndpoint: ReadEndpoint = { type: "read", description: describe(LIST), run: ownEvent };
 
+// `changes` makes this kind of endpoint.
+const anyChanges = changes({
+  allow: everyone,
+  map: records,
+  prefix: ({ query }) => query.prefix ?? "",
+}) as HistoryEndpoint;
+
+/** With `log`, and for each API key that is limited to logs, it shows only that log's events. */
+export const changesEndpoint: HistoryEndpoint = {
+  ...anyChanges,
+  run(state: Reader, request: RoutedRequest, circumstances: Circumstances) {
+    const history = anyChanges.run(state, request, circumstances);
+    const { log, prefix, proof } = request.query;
+    const isLimited = circumstances.hasGate === true && rightsOf(circumstances.caller?.roles ?? []).logs !== undefined;
+    if (log === undefined && !isLimited) return history;
+    const own = logPrefix(log === undefined ? { prefix: logCoveredBy(prefix ?? "") ?? "" } : request.query);
+    if (proof === "true" && !hasEvents(state, own))
+      throw new RequestError("not-found", `This ${NO_EVENTS}. Check its name.`);
+    const covered = prefix ?? (sharesPrefix(state, own) ? narrowPrefix(own) : own);
+    return { ...history, prefix: utf8(covered), log: own };
+  },
+};
+
 function append(tx: Transaction, request: RoutedRequest, circumstances: Circumstances): unknown {
   const { value, tags = [], id } = acceptAppend(tx, request, circumstances).body as shape.TypeOf<typeof Body>;
   const { caller, now, ledgerMs = now, suite, newestFormats } = circumstances;
-  const prefix = logPrefix(request.query.prefix);
+  const prefix = logPrefix(request.query);
   requirePrevious(request, circumstances);
   const event = { prefix, value, tags, id, caller: recordedId(caller) };
   const first = repeatedEvent(tx, suite, event);
   if (first !== undefined) return detailed({ key: first.key, unchanged: true }, { txId: first.txId });
   requireFormats(tx, newestFormats);
+  if (!hasEvents(tx, prefix)) {
+    requireNoPlainName(prefix);
+    if (tags.includes(ERASURE_TAG))
+      throw conflict(`This ${NO_EVENTS}, and a notice of erasure counts only for its own log. Name that log.`);
+  }
   // `addStamp` gives the entry this time too, so a list and a report of one period agree.
   const timeMs = Math.max(Math.floor(ledgerMs), lastTime(tx) ?? 0);
   return { key: appendEvent(tx, suite, { ...event, timeMs }) };
@@ -81,11 +122,10 @@ function list(state: Reader, request: RoutedRequest, circumstances: Circumstance
   acceptList(state, request, circumstances);
   const { query } = request;
   const { caller: asked, tag, after } = query;
-  for (const name of ["caller", "tag"])
-    if (query[name] === "") throw malformed(`The parameter "${name}" is empty. Give a name, or leave it out.`);
+  for (const name of ["caller", "tag"]) if (query[name] === "") throw emptyParameter(name);
   const most = numberIn(query, "limit", EVENTS_PAGE_MAX) ?? PAGE_EVENTS_DEFAULT;
   const order = { after, reverse: isDescending(query.order) };
-  const question = { prefix: logPrefix(query.prefix), caller: asked, tag, ...order, ...openPeriodIn(query) };
+  const question = { prefix: logPrefix(query), caller: asked, tag, ...order, ...openPeriodIn(query) };
   const [events, passed]: [object[], object[]] = [[], []];
   const ahead = restoresAhead(state, question);
   /** Notes the restores that the list passes on its way to this entry. */
@@ -98,7 +138,16 @@ function list(state: Reader, request: RoutedRequest, circumstances: Circumstance
       ahead.shift();
     }
   };
-  const page = (next: string | null): object => ({ events, next, ...(passed.length > 0 && { restores: passed }) });
+  const { prefix } = question;
+  const isUnknownLog = prefix !== "" && !hasEvents(state, prefix);
+  if (isUnknownLog) requireNoPlainName(prefix);
+  const page = (next: string | null): object => ({
+    events,
+    next,
+    ...(passed.length > 0 && { restores: passed }),
+    ...(isUnknownLog && { isUnknownLog }),
+    ...(prefix !== "" && sharesPrefix(state, prefix) && { sharesPrefix: true }),
+  });
   let [count, bytes, last] = [0, 0, ""];
   for (const { key, value, caller, timeMs, txId } of findEvents(state, circumstances.suite, question)) {
     if (count === most || bytes > PAGE_BYTES_MAX) return page(last);
@@ -110,16 +159,24 @@ function list(state: Reader, request: RoutedRequest, circumstances: Circumstance
     events.push({ key, ...what, time: iso(timeMs), txId: formatTxId(txId), ...who });
   }
   passTo(order.reverse ? 0 : Number.POSITIVE_INFINITY);
-  const isUnknown = count === 0 && question.prefix !== "" && !hasEvents(state, circumstances.suite, question.prefix);
-  return { ...page(null), ...(isUnknown && { isUnknownLog: true }) };
+  return page(null);
+}
+
+/** The prefix `Müller GmbH/` would begin a second log beside the one with that name. */
+function requireNoPlainName(prefix: string): void {
+  if (prefix.split("/").length === 2 && nameOfLog(prefix) === undefined)
+    throw malformed(
+      'No log has this prefix. Give the name of the log with `log(name)`, --log, or the parameter "log".',
+    );
 }
 
 /** A client whose answer was lost knows only the transaction, and may have no right to read it. */
 function ownEvent(state: Reader, request: RoutedRequest, circumstances: Circumstances): object {
   acceptList(state, request, circumstances);
   const asked = parseTxId(request.params.txId ?? "");
-  const key = firstEventFrom(state, circumstances.suite, logPrefix(request.query.prefix), asked.seqno);
-  const row = key === undefined ? undefined : rowOf(state, key);
+  const prefix = logPrefix(request.query);
+  const key = firstEventFrom(state, circumstances.suite, prefix, asked.seqno);
+  const row = key === undefined || (prefix !== "" && !isKeyOfLog(key, prefix)) ? undefined : rowOf(state, key);
   const isOwn = row !== undefined && senderOf(row.caller) === senderOf(recordedId(circumstances.caller));
   if (isOwn && formatTxId(row.txId) === formatTxId(asked)) return { key };
   throw new RequestError("not-found", `Transaction ${formatTxId(asked)} has appended no event of yours to this log.`);

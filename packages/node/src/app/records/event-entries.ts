@@ -12,6 +12,7 @@
 import type { Reader, StateReader, Transaction } from "@sealane/kv";
 import { lastChangeOf } from "@sealane/ledger/append";
 import { concatBytes, equalBytes, fromUtf8, utf8 } from "@sealane/wire";
+import { logCoveredBy } from "@sealane/wire/internal";
 import { isLogPrefix } from "./event-log.js";
 import {
   bigEndian,
@@ -37,10 +38,11 @@ export function noteAppends(tx: Transaction, before: StateReader): void {
   tx.put(INDEX, LAST_APPEND, new Uint8Array(0));
 }
 
-/** The prefix as a text, if a log can have it. */
+/** The prefix of the log that has all events with this prefix, if a log can have it. */
 export function logIn(prefix: Uint8Array): string | undefined {
   const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(prefix);
-  return isLogPrefix(text) && equalBytes(utf8(text), prefix) ? text : undefined;
+  const log = logCoveredBy(text);
+  return log !== undefined && isLogPrefix(log) && equalBytes(utf8(text), prefix) ? log : undefined;
 }
 
 /**

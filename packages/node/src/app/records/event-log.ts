@@ -10,10 +10,15 @@ import {
   eventRowId,
   eventRowsOf,
   eventRowValue,
+  isKeyOfLog,
+  LOG_EVENTS_MAX,
   MARK_CHARS,
+  narrowPrefix,
   otherEventText,
+  prefixOfLog,
 } from "@sealane/wire/internal";
 import { conflict, malformed, RequestError } from "../../base/errors.js";
+import { emptyParameter } from "../../base/query.js";
 import { restores } from "../../base/tables.js";
 import { putEvent, type Row } from "./event-rule.js";
 import {
@@ -67,12 +72,17 @@ export interface EventQuestion {
 }
 
 /**
- * A report has all keys that begin with a text. Without the slash, the report of `customer-1` would
- * show the events of `customer-10`.
+ * Reads the parameter `log`, or else `prefix`. A report has all keys that begin with a text. Without
+ * the slash, the report of `customer-1` would show the events of `customer-10`.
+ * @returns the empty text if the request has neither.
  * @throws RequestError `malformed`.
  */
-export function logPrefix(text = ""): string {
-  if (text === "" || isLogPrefix(text)) return text;
+export function logPrefix({ log, prefix }: Readonly<Record<string, string | undefined>>): string {
+  if (log !== undefined && prefix !== undefined) throw malformed('Give the parameter "log" or "prefix", but not both.');
+  if (log === undefined && prefix === undefined) return "";
+  const text = prefix ?? prefixOfLog(log) ?? "";
+  if (text === "") throw emptyParameter(log === undefined ? "prefix" : "log");
+  if (isLogPrefix(text)) return text;
   if (!text.endsWith("/"))
     throw malformed('The prefix of a log must end with a slash, so that "shop-1/" and "shop-10/" stay apart.');
   throw malformed(
@@ -89,6 +99,7 @@ export function appendEvent(tx: Transaction, suite: Hash, event: NewEvent): stri
   const { prefix, value, tags, id, caller, timeMs } = event;
   const mark = restoresIn(tx).at(-1)?.mark;
   const parts = { log: prefix, number: lastNumber(tx, EVENTS_TABLE, eventRowsOf(prefix)) + 1, mark };
+  if (prefix !== "" && parts.number > LOG_EVENTS_MAX) throw conflict("This log is full. Continue with another name.");
   const key = eventKeyText(parts);
   if (mark !== undefined && !isName(key, KEY_CHARS_MAX))
     throw malformed(
@@ -145,13 +156,21 @@ function namedIn(recorded: string | undefined): string | undefined {
   return parts?.isProgramsWord ? parts.caller : undefined;
 }
 
-/** Whether any event has a key that begins so. @param prefix - From `logPrefix`. */
-export function hasEvents(state: Reader, suite: Hash, prefix: string): boolean {
-  return lastNumber(state, INDEX, scopeOf(suite, prefix)) > 0;
+/** Whether this very log has an event. @param prefix - From `logPrefix`. */
+export function hasEvents(state: Reader, prefix: string): boolean {
+  return lastNumber(state, EVENTS_TABLE, eventRowsOf(prefix)) > 0;
+}
+
+/** Whether a key has the prefix of this log, but not its narrow one. It would be first or last. */
+export function sharesPrefix(state: Reader, prefix: string): boolean {
+  return [false, true].some((reverse) => {
+    const [[key] = []] = state.entries(records.name, { prefix: utf8(prefix), reverse, limit: 1 });
+    return key !== undefined && !fromUtf8(key).startsWith(narrowPrefix(prefix));
+  });
 }
 
 /**
- * Reads only the events that it yields.
+ * Reads only the events that it yields. With a prefix, those are the events of exactly that log.
  * @throws RequestError `not-found` if `after` is no event.
  */
 export function* findEvents(state: Reader, suite: Hash, question: EventQuestion): Generator<FoundEvent, void> {
@@ -167,6 +186,8 @@ export function* findEvents(state: Reader, suite: Hash, question: EventQuestion)
   const bounds = { gt: concatBytes(scope, range.gt), lt: concatBytes(scope, range.lt), reverse };
   for (const [, keyBytes] of state.entries(INDEX, bounds)) {
     const key = fromUtf8(keyBytes);
+    // The index of `acme/` also has `acme/eu/`, for the reports that ask for both.
+    if (prefix !== "" && !isKeyOfLog(key, prefix)) continue;
     const { caller, timeMs, txId } = rowOf(state, key);
     // Another value must not pass as this caller's.
     const isKept = state.versionOf(records.name, keyBytes)?.seqno === txId.seqno;

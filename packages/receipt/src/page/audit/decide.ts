@@ -10,7 +10,7 @@ import {
   type Verdict,
   verify,
 } from "@sealane/verify";
-import { isBroken, RECORDS_MAP, readServices, TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
+import { isBroken, RECORDS_MAP, readServices, shownLog, TIMESTAMPS_UNCHECKED } from "@sealane/verify/internal";
 import { isOtherSigner, quoted, visibleText } from "@sealane/verify/parts";
 import { hex } from "@sealane/wire";
 import { type Headline, headlineOf } from "../../headline.js";
@@ -166,9 +166,11 @@ function accepted(
       ? { name: isOfEvents ? "Events" : ofMap, ...rows.ofMap.end(isOfEvents ? "Event" : "Key", isMarked) }
       : { name: ofLog, labels: LOG_LABELS[ofLog], rows: rows.ofLog, values: LOG_VALUES };
   const part = events?.row === undefined ? "" : "one row of ";
-  const logs = facts.prefix.length === 0 ? "all logs" : quoted(new TextDecoder().decode(facts.prefix));
+  const name = events === undefined ? shownLog(facts) : undefined;
+  const logs = facts.prefix.length === 0 ? "all logs" : quoted(name ?? new TextDecoder().decode(facts.prefix));
   // A quiet month of a log has no event that would show what it is about.
-  const isOfLog = isOfEvents || (events === undefined && facts.map === RECORDS_MAP && logs.endsWith('/"'));
+  const isOfLog =
+    isOfEvents || name !== undefined || (events === undefined && facts.map === RECORDS_MAP && logs.endsWith('/"'));
   const subject = `${table.name} of ${isOfLog ? logs : part + quoted(events?.table ?? events?.log ?? facts.map)}`;
   const zone = new Zone(timeZone);
   const hasOwnCertificate = own !== undefined;

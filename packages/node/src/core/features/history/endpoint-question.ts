@@ -6,6 +6,7 @@
 
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { malformed, RequestError } from "../../../base/errors.js";
+import { emptyParameter } from "../../../base/query.js";
 import { requireTrueOrder } from "../../past/late-stamps.js";
 import { isTrue, momentIn, type Query } from "../../past/parameters.js";
 import type { Asking } from "../../past/past.js";
@@ -13,6 +14,7 @@ import { requirePassed } from "../../past/past.js";
 import type { Question } from "../../past/searches.js";
 import { hasLinks } from "../../past/trail.js";
 import { proofQuestion } from "../proofs/proof-question.js";
+import { withinLog } from "../proofs/within-log.js";
 import { changesQuery, momentQuery } from "./history-query.js";
 import { type Application, PastForms } from "./past-forms.js";
 
@@ -44,7 +46,12 @@ export function endpointQuestion(
   const isMap = "prefix" in history;
   if (!isMap) refuse(PERIOD, "belongs to an export of the changes of a map");
   else if (!wantsProof) refuse(["at"], 'belongs to the history of one key, or to a state, which needs "proof=true"');
-  if (wantsProof) return proofQuestion(asking, history, proofParameters(query, used, isMap));
+  // Only clients send this header. Those of release 0.6.0 send an empty prefix if they have none.
+  if (isMap && query.prefix === "" && asking.past.readAfter === undefined) throw emptyParameter("prefix");
+  if (wantsProof) {
+    const question = proofQuestion(asking, history, proofParameters(query, used, isMap));
+    return isMap ? withinLog(question, history) : question;
+  }
   if (isMap) refuse(PERIOD, 'belongs to an export, which needs "proof=true"');
   const moment = used.has("at") ? undefined : momentIn(query);
   // An application may have used these names before the node did.

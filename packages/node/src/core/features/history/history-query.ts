@@ -8,6 +8,7 @@ import type { DecodedEntry } from "@sealane/ledger";
 import { timeOf } from "@sealane/ledger/append";
 import { base64, codecRecordIn, equalBytes, formatTxId, hex, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import { migrationCaller, type Position, SHOWN_ENTRY_BYTES_MAX } from "@sealane/wire/api";
+import { isKeyOfLog } from "@sealane/wire/internal";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { migrationIn } from "../../../app/migrations.js";
 import { RequestError } from "../../../base/errors.js";
@@ -154,8 +155,9 @@ export function changesText(
   withTime: boolean,
   forms = new PastForms(history),
 ): string | undefined {
-  const { map, prefix } = history;
-  const isWanted = (key: Uint8Array): boolean => equalBytes(key.subarray(0, prefix.length), prefix);
+  const { map, prefix, log } = history;
+  const isWanted = (key: Uint8Array): boolean =>
+    log === undefined ? equalBytes(key.subarray(0, prefix.length), prefix) : isKeyOfLog(key, log);
   const found = entry.writeSet.find(({ name }) => name === map);
   const writes = found?.writes.filter(([key]) => isWanted(key)) ?? [];
   const removes = found?.removes.filter(isWanted) ?? [];

@@ -8,6 +8,7 @@ import { presentCodecs } from "../../../app/codec-records.js";
 import type { KeyHistory } from "../../../app/endpoint.js";
 import { hasHadCallers } from "../../../app/migration-runs.js";
 import { malformed } from "../../../base/errors.js";
+import { emptyParameter } from "../../../base/query.js";
 import { jsonAnswer } from "../../../base/request.js";
 import type { Feature, Handler } from "../../feature.js";
 import { bytesIn, isTrue, type Query } from "../../past/parameters.js";
@@ -66,6 +67,7 @@ export function maps(parts: NodeParts, questions: Questions): Feature {
     parameters,
     run(request, client, nowMs) {
       refuseBody(request.body);
+      if (request.query.prefix === "") throw emptyParameter("prefix");
       let shown: ShownMap | undefined;
       const requireRight = (): void => {
         client.requireRight();

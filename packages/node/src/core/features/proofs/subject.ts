@@ -16,6 +16,7 @@ import {
   presentKeyCodec,
   withLaterCodec,
 } from "@sealane/ledger/internal";
+import { endsInName, NEEDS_SEPARATOR } from "@sealane/wire/internal";
 import { presentCodecs } from "../../../app/codec-records.js";
 import type { KeyHistory, MapHistory } from "../../../app/endpoint.js";
 import { migrationRuns } from "../../../app/migration-runs.js";
@@ -64,6 +65,11 @@ export function* prefixSubject(
   const found = given.length === 0 && known.lastChange > 0 ? [null] : yield* findKeyCodecs(known, from, to);
   const typed = namesCodecs === true ? query.prefix : undefined;
   const { bytes: prefix, codecs } = encoded(typed ?? given, "prefix", found, known, query);
+  const isText = codecs.length > 0 && codecs.every((codec) => codec === "text" || codec === "plain");
+  const text = isText || map === records.name ? new TextDecoder().decode(prefix) : "";
+  // An endpoint that does not pass the parameter on has chosen its keys itself.
+  const isAsked = query.prefix !== undefined && (typed !== undefined || text.endsWith(query.prefix));
+  if (isAsked && !isWholeKey && endsInName(text)) throw malformed(`This request is refused: ${NEEDS_SEPARATOR}.`);
   // Only the version with codecs tells a reader that a state names every earlier recovery.
   const need = { ...needOfPrefix(map, prefix, codecs), ...(isState && { keyCodecs: codecs }) };
   const keyCodecs = named(need, mayName(asking, query, isState || isTrue(query, "record")));
