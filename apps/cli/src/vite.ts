@@ -5,11 +5,13 @@
  * another origin. Vite starts its server again when a file changes that its configuration imports.
  * So it also starts the nodes again when the application changes.
  */
+
 import { join } from "node:path";
 import type { RunningConsole } from "@sealane/console";
 import type { App } from "@sealane/node";
 import { type Cluster, startCluster } from "@sealane/node/testing";
 import { errorMessage } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import type { Plugin, ProxyOptions } from "vite";
 import { type DevService, devUsers, openDevConsole, tryLine, userLines } from "./dev-service.js";
 import { failureLog } from "./failure-log.js";
@@ -57,6 +59,7 @@ let consoleAddress: { readonly port?: number; readonly secret?: string } = {};
  * export default defineConfig({ plugins: [sealane({ app })] });
  */
 export function sealane(options: SealaneOptions): Plugin {
+  checkOptions("sealane", options, { app: ANY, nodes: ANY, dir: ANY, users: ANY });
   const { app, nodes = 1, dir = join("node_modules", ".sealane") } = options;
   let running: { readonly service: DevService; readonly development: Development; stop(): Promise<void> } | undefined;
   // A migration can fail before Vite has a logger.

@@ -210,7 +210,7 @@ test("the largest values have a proof, and block no export", async () => {
       "GET /blobs": changes({ allow: everyone, map: blobs, prefix: () => "" }),
     },
   });
-  const { urls, serviceCertificate, stop } = await startCluster({ app, nodes: 1 });
+  const { urls, serviceCertificate, stop } = await startCluster({ app, nodes: 1, public: true });
   onTestFinished(stop);
   const client = connect({ urls, serviceCertificate });
   onTestFinished(() => client.close());

@@ -12,7 +12,7 @@ import { SHARED } from "@sealane/test-support/shared";
 import { shellWord } from "@sealane/wire";
 import { beforeAll, describe, expect, test } from "vitest";
 import { type Finished, finished, launch, MAIN, type StartedNode, sealane, started } from "./command.js";
-import { HOST, LISTEN } from "./listen.js";
+import { LISTEN } from "./listen.js";
 
 need("openssl", "script", "softhsm2-util", "pkcs11-tool");
 
@@ -87,12 +87,12 @@ describe("files from OpenSSL", () => {
     expect(listed.stdout, listed.stderr).toContain(digest);
   });
 
-  test("a certificate that has expired gets a warning", async () => {
+  test("a certificate that has expired is refused", async () => {
     const sign = "openssl req -new -key ada.key -subj /CN=old | openssl x509 -req -key ada.key -out old.crt";
     // Older versions of OpenSSL know only the second way, and newer ones refuse it.
     sh(`${sign} -not_before 20200101000000Z -not_after 20210101000000Z || ${sign} -days -1`);
-    const { stderr } = await sealane(vote("--preview", "--certificate", file("old.crt")), { env });
-    expect(stderr).toMatch(/old.crt" expired on \d{4}-/);
+    const { code, stderr } = await sealane(vote("--preview", "--certificate", file("old.crt")), { env });
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/old.crt" expired on \d{4}-/)]);
   });
 
   test("an encryption key of 3,072 bits is refused, also in a preview", async () => {
@@ -213,7 +213,7 @@ describe("files from OpenSSL", () => {
     );
   });
 
-  test("a node that continues names the options that it cannot follow, and follows the others", async () => {
+  test("a node that continues refuses the options that it cannot follow, and follows the others", async () => {
     const run = async (...flags: string[]) => {
       const again = await started(
         launch(["start", "--public", "--data-dir", file("again"), "--json", ...flags], { SEALANE_LOG_JSON: "true" }),
@@ -222,14 +222,9 @@ describe("files from OpenSSL", () => {
       return again.end;
     };
     await run("--curve", "P-256", ...LISTEN);
-    const other = await run("--curve", "P-384", "--member-cert", file("ada.crt"));
-    expect(other.stderr).toMatch(
-      /^\{.*does not use --member-cert: only a vote.*\}\n\{.*--curve: its service keeps the curve P-256/m,
-    );
-    const moved = await run("--api", "127.0.0.2:0");
-    expect(moved.stderr).toContain(`does not use the host of --api: with port 0 it stays at ${HOST}:`);
+    await expect(run("--curve", "P-384")).rejects.toThrow("keeps the curve P-256");
+    await expect(run("--member-cert", file("ada.crt"))).rejects.toThrow("another --member-cert");
     const same = await run("--curve", "P-256", "--published-node", "127.0.0.1:1");
-    expect(same.stderr).not.toContain("does not use");
     expect(JSON.parse(same.stdout)).toMatchObject({ nodeAddress: "127.0.0.1:1" });
   });
 

@@ -60,6 +60,7 @@ export async function expectCodecsShown(runs: number): Promise<void> {
   const dir = at("service");
   const cluster = await startCluster({
     app: defineApp({ name: "codecs", browse: everyone, endpoints }),
+    public: true,
     nodes: 1,
     dir,
   });

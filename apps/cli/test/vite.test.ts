@@ -13,6 +13,7 @@ import { sealane } from "../src/vite.js";
 
 const app = defineApp({
   name: "hello",
+  inspect: everyone,
   endpoints: { "GET /hello": read({ allow: everyone, handler: () => "Hello" }) },
 });
 

@@ -1,6 +1,8 @@
 /** The metrics of a relay that brings an audit log of PostgreSQL into the ledger. */
+
 import type { AddressInfo } from "node:net";
 import { formatAddress } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import { Gauge, Registry } from "prom-client";
 import { openPort } from "./port.js";
 
@@ -22,6 +24,8 @@ const STATES = ["watched", "baseline", "gap", "unwatched", "undecided"];
 
 /** @throws the error of the system if the port cannot be opened, as a rejection. */
 export async function startAuditMonitor(options: AuditMonitorOptions): Promise<{ readonly url: string; stop(): void }> {
+  checkOptions("startAuditMonitor", options, { listen: ANY, log: ANY, status: ANY, onError: ANY });
+  checkOptions("listen", options.listen, { host: ANY, port: ANY });
   const { listen, log, status, onError } = options;
   async function metrics() {
     const registry = new Registry();

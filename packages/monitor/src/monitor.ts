@@ -13,7 +13,7 @@ import {
 } from "@sealane/node";
 import { formatAddress } from "@sealane/wire";
 import { ledgerTimeText, missingText, type NodeState, type Standing } from "@sealane/wire/api";
-import { soundnessOf } from "@sealane/wire/internal";
+import { ANY, checkOptions, soundnessOf } from "@sealane/wire/internal";
 import { Failures } from "./failures.js";
 import { Issuers } from "./issuers.js";
 import { Laggards } from "./laggards.js";
@@ -86,6 +86,8 @@ const DISK_FREE_BYTES_MIN = 2 ** 30;
  * monitor.watch(node);
  */
 export async function startMonitor(options: MonitorOptions): Promise<Monitor> {
+  checkOptions("startMonitor", options, { dataDir: ANY, listen: ANY, logger: ANY, disk: ANY });
+  checkOptions("listen", options.listen, { host: ANY, port: ANY });
   const monitor = new NodeMonitor(options);
   try {
     if (options.listen !== undefined) await monitor.listen(options.listen);

@@ -1,6 +1,8 @@
 /** The metrics of a process that publishes checkpoints and asks witnesses to cosign them. */
+
 import type { AddressInfo } from "node:net";
 import { formatAddress } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import { Gauge, Registry } from "prom-client";
 import { openPort } from "./port.js";
 
@@ -34,6 +36,8 @@ export interface PublisherMonitorOptions {
 
 /** @throws the error of the system if the port cannot be opened, as a rejection. */
 export async function startPublisherMonitor(options: PublisherMonitorOptions): Promise<PublisherMonitor> {
+  checkOptions("startPublisherMonitor", options, { listen: ANY, witnesses: ANY, onError: ANY });
+  checkOptions("listen", options.listen, { host: ANY, port: ANY });
   const registry = new Registry();
   const gauge = (name: string, help: string, ...labelNames: string[]) =>
     new Gauge({ name: `sealane_${name}`, help, labelNames, registers: [registry] });

@@ -23,7 +23,7 @@ it("a node that restarts without its lease does not campaign while its promise m
   const primary = await found({ readLease });
   const backup = await joined(primary, { readLease });
   await Promise.all([primary.node.stop(), backup.node.stop()]);
-  const back = await resume(backup.dir, { electionTimeoutMs: 100 });
+  const back = await resume(backup.dir, { electionTimeoutMs: 150 });
   await delay(300);
   expect(back.node.state().role).toBe("backup");
 });

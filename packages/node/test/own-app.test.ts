@@ -28,7 +28,7 @@ const stopped = sharedByTests(async () => {
 
 /** Starts a node that is alone, waits until it has committed a write, and stops it. */
 async function runOnce(dir, app) {
-  const own = await resume(dir, { app, electionTimeoutMs: 100 });
+  const own = await resume(dir, { app, electionTimeoutMs: 150 });
   await settled(own.node);
   expect((await call(own.node, "PUT", "/accounts/1")).status).toBe(200);
   await own.node.stop();
@@ -64,7 +64,7 @@ test("only a cluster for development follows a new name", async () => {
   onTestFinished(() => rm(dir, { recursive: true }));
   const start = async (app, development) => {
     const users = { ada: { apiKey: "k".repeat(32), roles: [] } }; // The vote waits for a commit.
-    await (await startCluster({ dir, nodes: 1, app, development, users, electionTimeoutMs: 100 })).stop();
+    await (await startCluster({ dir, nodes: 1, app, development, users, electionTimeoutMs: 150 })).stop();
   };
   await start(bank, true);
   await expect(start(shop, false)).rejects.toMatchObject(OTHER_APP);

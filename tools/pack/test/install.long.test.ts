@@ -82,7 +82,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
     test("the example of the channel runs as two processes", () => runChannelExample(project));
 
     test("the report checks itself, and the command checks it", async () => {
-      const [, url] = await start(`sealane start --data-dir audited ${ANY_PORT}`, user)(/clients: +(\S+)/);
+      const [, url] = await start(`sealane start --public --data-dir audited ${ANY_PORT}`, user)(/clients: +(\S+)/);
       const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "audited/service.pem" } };
       await sh("sealane put invoice-1 100 && sealane proof export --from 2020-01-01 --out audit.html", operator);
       expect(await sh("sealane verify audit.html", operator)).toContain("1 change");
@@ -94,7 +94,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
     });
 
     test("the console shows a record", async () => {
-      const [, url] = await start(`sealane start --data-dir shown ${ANY_PORT}`, user)(/clients: +(\S+)/);
+      const [, url] = await start(`sealane start --public --data-dir shown ${ANY_PORT}`, user)(/clients: +(\S+)/);
       const operator = { ...user, env: { ...user.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "shown/service.pem" } };
       await sh("sealane put invoice-1 100", operator);
       const [, address = ""] = await start("sealane console", operator)(/console: (\S+)\n/);
@@ -162,7 +162,7 @@ describe("outside the clone", { timeout: TIMEOUT_MS }, () => {
   test("the Containerfile's commands give a node that runs without root", async () => {
     const { root, entryPoint, user } = image;
     const PATH = [join(root, "usr/local/bin"), dirname(process.execPath), "/bin"].join(delimiter);
-    const told = start(`${entryPoint} start --data-dir ${root}/data/node ${ANY_PORT}`, {
+    const told = start(`${entryPoint} start --public --data-dir ${root}/data/node ${ANY_PORT}`, {
       cwd: root,
       env: { PATH },
       ...user,

@@ -49,7 +49,7 @@ test("the program of sealane/operate backs up to S3, publishes a log and runs a 
   onTestFinished(weed.stop);
   const others = Object.keys(process.env).filter((name) => /^aws_|_proxy$/i.test(name));
   const env = { ...user.env, ...Object.fromEntries(others.map((name) => [name, undefined])), ...weed.settings };
-  const [, url] = await start(`sealane start --data-dir node0 ${ANY_PORT}`, { cwd, env })(/clients: +(\S+)/);
+  const [, url] = await start(`sealane start --public --data-dir node0 ${ANY_PORT}`, { cwd, env })(/clients: +(\S+)/);
   const operator = { cwd, env: { ...env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "node0/service.pem" } };
   const [txId] = (await sh("sealane put deed-1 100", operator)).split(" ");
   await sh(`sealane receipt get ${url} ${txId} > receipt.json`, operator);

@@ -11,7 +11,7 @@ const EXPECTED = "receipt proven, proof proven, audit-file proven, proof refused
 
 /** @param operator - Has the command. @param vite - The path of that program. */
 export async function runVerifier(auditor: Shell, operator: Shell, vite: string): Promise<void> {
-  const told = start("sealane start --data-dir verified --node 127.0.0.1:0 --api 127.0.0.1:0", operator);
+  const told = start("sealane start --public --data-dir verified --node 127.0.0.1:0 --api 127.0.0.1:0", operator);
   const [, url] = await told(/clients: +(\S+)/);
   const env = { ...operator.env, SEALANE_URL: url, SEALANE_SERVICE_CERT: "verified/service.pem" };
   const run = (line: string) => sh(`sealane ${line}`, { ...operator, env });

@@ -91,7 +91,7 @@ test("a node beside a virus scanner is killed, continues and is restored", async
     await until(output).toContain("service certificate:");
     return output;
   }
-  const first = await running(`start --data-dir ${data}`);
+  const first = await running(`start --public --data-dir ${data}`);
   await until(first).toContain("sealane get");
   const pasted = commandsIn(await first(), /./).join("\n");
   const more = [..."abcdefgh"].map((key) => `sealane put ${key} 1`).join("\n");

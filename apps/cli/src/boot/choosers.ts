@@ -58,6 +58,7 @@ export const CHOOSERS = {
   json: "image",
   "dry-run": "image",
   preview: "image",
+  "starts-at": "image",
   embedded: "image",
   // The key of a log would be in a file.
   "timestamp-url": "nobody",

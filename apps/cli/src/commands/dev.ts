@@ -3,7 +3,6 @@
  * application, and starts a process with all nodes anew when one changes.
  */
 import { once } from "node:events";
-import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -63,10 +62,6 @@ async function watch(io: Io, file: string, { nodes, dir, consolePort, curve }: D
   await readApp(file); // a mistake in the path is an error at once
   const older = await olderProject(file);
   if (older !== undefined) io.warnLine(`sealane: ${older}`);
-  if (dir !== undefined && existsSync(join(dir, `node${nodes}`))) {
-    const what = `${dir} holds more nodes than --nodes ${nodes}. They stay in the service but do not run`;
-    io.warnLine(`sealane: ${what}, so it may have no quorum. Choose another --dir for a smaller service.`);
-  }
   // An open page of the console keeps working when the nodes start again.
   const [port] = consolePort ? [consolePort] : await (await import("@sealane/node/testing")).freePorts(1);
   const data = dir ?? (await mkdtemp(join(tmpdir(), "sealane-dev-")));
@@ -91,8 +86,7 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
   const stopped = new Promise<void>((stop) => io.onStopSignal(() => stop()));
   const { startCluster } = await importLike(file, "node/testing", () => import("@sealane/node/testing"));
   const app = await readApp(file);
-  // These are loaded before the nodes start, for the reason that `runNode` gives.
-  const { curveOf } = await import("@sealane/console/wording");
+  // This is loaded before the nodes start, for the reason that `runNode` gives.
   const { devUsers, tryLine, userLines } = await import("../dev-service.js");
   const users = await devUsers(app, dir);
   const cluster = await startCluster({
@@ -106,9 +100,6 @@ async function runNodes(io: Io, file: string, options: DevOptions): Promise<void
     users,
     ...(curve && { curve }),
   });
-  const actual = curveOf(cluster.serviceCertificate);
-  if (curve !== undefined && curve !== actual)
-    io.warnLine(`sealane: --curve is not used: the service in ${dir} keeps the curve ${actual}.`);
   for (const [index, url] of cluster.urls.entries()) await io.printLine(`node ${index}: ${url}`);
   const service = { dir, urls: cluster.urls, users };
   for (const line of userLines(service)) await io.printLine(line);

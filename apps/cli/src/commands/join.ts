@@ -1,7 +1,5 @@
 /** `sealane join`: asks a service to let this node in. */
 
-import { join } from "node:path";
-import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { isSetting } from "@sealane/wire/internal";
 import type { Command } from "commander";
 import type { Input } from "../inputs.js";
@@ -55,8 +53,6 @@ export async function joinNode(io: Io, options: JoinOptions): Promise<void> {
   const { readServicePem } = await import("../inputs.js");
   const pem = await readServicePem(inputOf(options, options.serviceCert));
   await runNode(io, options, async (isHeld) => {
-    // An attested node is a new one at each start, so it does join the service that it is told to.
-    if (isHeld && options.attestation === undefined) await warnOfOtherService(io, options, pem);
     const url = await urlFor(io, options.url, isHeld);
     return { type: "join", url, serviceCertificate: pem, from };
   });
@@ -70,19 +66,4 @@ async function urlFor(io: Io, url: string, isHeld: boolean): Promise<string> {
     if (!isHeld) io.warnLine(`sealane: ${url} does not answer: ${sentenceOf(error)} This node keeps trying.`);
     return url;
   });
-}
-
-const WHICH_SERVICE =
-  "If that service has trusted the node, it stays there, and another service needs another --data-dir. " +
-  "If not, the node now uses --service-cert.";
-
-/** A trusted node continues, whatever the flags say. That may surprise its operator. */
-async function warnOfOtherService(io: Io, flags: NodeFlags, given: string): Promise<void> {
-  const { dataDir } = flags;
-  const { readServicePem } = await import("../inputs.js");
-  const { serviceIdOf } = await import("@sealane/console/wording");
-  const pem = await readServicePem(inputOf(flags, join(dataDir, NODE_FILES.service)));
-  if (serviceIdOf(pem) === serviceIdOf(given)) return;
-  const what = `${dataDir} already holds a node, whose service has another certificate than --service-cert`;
-  io.warnLine(`sealane: ${what}. ${WHICH_SERVICE}`);
 }

@@ -1,7 +1,7 @@
 /** A node's options, and the checks that need no data directory. `config check` runs them too. */
 
 import type { AttestationOptions, NewService, WebOptions } from "@sealane/node";
-import { defaultTimeouts, NODE_DEFAULTS } from "@sealane/node/defaults";
+import { defaultTimeouts, HEARTBEATS_PER_ELECTION_MIN, NODE_DEFAULTS } from "@sealane/node/defaults";
 import { Option } from "commander";
 import { moduleOf } from "../app.js";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
@@ -67,10 +67,10 @@ export function curveOption(): Option {
 export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
   await checkChoosers(settingsIn(flags));
   checkAddresses(flags);
-  const { heartbeat = NODE_DEFAULTS.heartbeatMs, electionTimeout = defaultTimeouts(heartbeat).electionTimeoutMs } =
-    flags;
-  if (heartbeat >= electionTimeout) {
-    const what = `--election-timeout (${durationText(electionTimeout)}) must be longer than --heartbeat (${durationText(heartbeat)})`;
+  const { heartbeat = NODE_DEFAULTS.heartbeatMs, readLease } = flags;
+  const { electionTimeout = defaultTimeouts(heartbeat, readLease !== undefined).electionTimeoutMs } = flags;
+  if (electionTimeout < HEARTBEATS_PER_ELECTION_MIN * heartbeat) {
+    const what = `--election-timeout (${durationText(electionTimeout)}) must be at least ${HEARTBEATS_PER_ELECTION_MIN} times --heartbeat (${durationText(heartbeat)})`;
     throw usageError(`${what}. A plain number counts milliseconds, so write 5s for five seconds`);
   }
   await attestationOptions(flags);

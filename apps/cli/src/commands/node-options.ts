@@ -20,7 +20,7 @@ import type { NodeFlags } from "./node-checks.js";
 const NODE_DEFAULT: ListenAddress = { host: "127.0.0.1", port: 7001 };
 const API_DEFAULT: ListenAddress = { host: "127.0.0.1", port: 8001 };
 /** With port 0, a node that continues keeps its host and port. */
-const AS_BEFORE: ListenAddress = { host: "127.0.0.1", port: 0 };
+const AS_BEFORE: ListenAddress = { host: "", port: 0 };
 const TIME_MS_MAX = 3_600_000;
 /** With a greater drift, a lease would be too short to help. */
 const DRIFT_PERCENT_MAX = 50;

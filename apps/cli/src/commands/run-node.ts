@@ -102,7 +102,7 @@ export async function runNode(
     running = node;
     keeper = plan && new (await import("@sealane/embedded/internal")).Keeper(plan, node);
     // This makes the recovery file of a log, which a script may copy as soon as the node is ready.
-    await warnOfNode(logger, flags, node, { beginning, resumed });
+    await warnOfNode(logger, flags, node);
     monitor.watch(node);
     const settings = await keeper?.settings();
     const isRecovery = beginning.type === "recover" || beginning.type === "restore";

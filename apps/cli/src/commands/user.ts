@@ -57,10 +57,7 @@ export function addUser(program: Command, io: Io): void {
     const { role: roles = [], certificate = [], apiKey = [] } = options;
     const { certificateIn, apiKeyIn } = await import("../governance/users.js");
     const made = apiKey.filter((path) => !existsSync(path));
-    const credentials = await Promise.all([
-      ...certificate.map((path) => certificateIn(path, (line) => io.warnLine(line))),
-      ...apiKey.map(apiKeyIn),
-    ]);
+    const credentials = await Promise.all([...certificate.map(certificateIn), ...apiKey.map(apiKeyIn)]);
     let notes: readonly string[] = [];
     return {
       async action(client) {

@@ -14,6 +14,8 @@ import { diskProblem } from "../sentence.js";
 
 type Entry = UsersPage["users"][number];
 
+/** The authority that has just made a certificate may have a clock that is ahead. */
+const CLOCKS_DIFFER_MS = 5 * 60_000;
 const API_KEY_BYTES = 32;
 /** A service may show its users only to some. */
 const HIDDEN: ReadonlySet<string> = new Set(["forbidden", "unauthenticated"]);
@@ -51,7 +53,7 @@ export function userLine({ id, user: { roles, credentials } }: Entry): string {
 }
 
 /** Reads a user's certificate. Its authorities may come with it, in any order. */
-export async function certificateIn(path: string, warn: (line: string) => void): Promise<Credential> {
+export async function certificateIn(path: string): Promise<Credential> {
   const { raw, validFrom, validTo } = await readInput(path, "a user's certificate", (bytes) => {
     const [der] = readChain(bytes);
     try {
@@ -62,9 +64,11 @@ export async function certificateIn(path: string, warn: (line: string) => void):
   });
   const from = Date.parse(validFrom);
   const until = Date.parse(validTo);
-  const which = `sealane: the certificate ${shownPath(path)}`;
-  if (until < Date.now()) warn(`${which} expired on ${dayOf(until)}, so the user cannot log in with it.`);
-  if (from > Date.now()) warn(`${which} is not valid before ${dayOf(from)}.`);
+  const which = `the certificate ${shownPath(path)}`;
+  if (until < Date.now()) throw new CliError(`${which} expired on ${dayOf(until)}. Give a current one`);
+  // The ledger keeps only the end, so the certificate would count too early.
+  if (from > Date.now() + CLOCKS_DIFFER_MS)
+    throw new CliError(`${which} is not valid before ${dayOf(from)}. Add it then`);
   return { type: "certificate", digest: hex(suite.sha256(raw)), until };
 }
 

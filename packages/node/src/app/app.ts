@@ -2,13 +2,23 @@
  * Defines an application: its endpoints over transactional maps, and how its callers prove who they
  * are. Only the primary runs writes. The backups receive the changes.
  */
+
 import type { IndexedMap } from "@sealane/kv";
 import { type ApplicationTypes, READ_AFTER } from "@sealane/wire/api";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { CALL_ID, WRITE_AFTER, WRITE_ID, WRITE_SINCE } from "@sealane/wire/session";
 import { CONDITIONS } from "../base/http.js";
 import { ENDPOINTS, HOST_ROUTES, type Right, SERVICE_ROUTES } from "../base/rights.js";
 import { patternOf, type RoutePattern, Router } from "../base/routing.js";
-import { type Authenticator, type Everyone, ifPublic, MEMBER_PASS, type Rule, rolesIn } from "./callers.js";
+import {
+  type Authenticator,
+  type Everyone,
+  ifPublic,
+  MEMBER_PASS,
+  type Rule,
+  requireRule,
+  rolesIn,
+} from "./callers.js";
 import { endpointsOf, type HandlersByKind } from "./deprecated.js";
 import type { Description, Endpoint, HistoryEndpoint, ReadEndpoint, WriteEndpoint } from "./endpoint.js";
 import { IDEMPOTENCY_KEY } from "./first-answers.js";
@@ -113,6 +123,22 @@ interface AppDefinition<Endpoints, Bodies> extends HandlersByKind<Bodies> {
   readonly shownMaps?: readonly { readonly name: string }[];
 }
 
+const KNOWN: Known<AppDefinition<unknown, unknown>> = {
+  name: ANY,
+  formerNames: ANY,
+  authenticate: ANY,
+  inspect: ANY,
+  browse: ANY,
+  endpoints: ANY,
+  scheduled: ANY,
+  indexedMaps: ANY,
+  migrations: ANY,
+  shownMaps: ANY,
+  reads: ANY,
+  writes: ANY,
+  histories: ANY,
+};
+
 /**
  * Defines an application. Each endpoint has a key of the form `"METHOD /path/:param"`.
  * @throws {TypeError} when a key has another form, when two endpoints would take the same requests,
@@ -140,11 +166,18 @@ export function defineApp<
   Endpoints extends Readonly<Record<string, unknown>>,
   Bodies extends Readonly<Record<string, unknown>> = Endpoints,
 >(definition: AppDefinition<Endpoints, Bodies>): App<Endpoints> {
+  checkOptions("defineApp", definition, KNOWN);
+  if (typeof definition.name !== "string" || definition.name === "") throw new TypeError('defineApp needs a "name"');
+  for (const option of ["inspect", "browse"] as const)
+    if (definition[option] !== undefined) requireRule(`the option "${option}" of defineApp`, definition[option]);
   const endpoints = { ...endpointsOf(definition), ...definition.endpoints };
   const { name, authenticate = [], scheduled = {}, migrations = [] } = definition;
   const { indexedMaps = [], shownMaps = [] } = definition;
   checkMigrations(migrations);
-  for (const [key, { everyMs }] of Object.entries(scheduled)) {
+  for (const [key, task] of Object.entries(scheduled)) {
+    checkOptions(`scheduled "${key}"`, task, { everyMs: ANY, run: ANY });
+    const { everyMs } = task;
+    if (typeof task.run !== "function") throw new TypeError(`scheduled "${key}": run must be a function`);
     if (!(everyMs >= 1_000 && Number.isSafeInteger(everyMs))) {
       throw new TypeError(`scheduled "${key}": everyMs must be a whole number of at least 1,000`);
     }

@@ -6,7 +6,7 @@
  */
 import type { CryptoSuite, TokenSignatures } from "@sealane/crypto";
 import type { Reader } from "@sealane/kv";
-import { PROGRAM_SUFFIX } from "@sealane/wire";
+import { fieldsOf, PROGRAM_SUFFIX } from "@sealane/wire";
 import { reservedFor } from "@sealane/wire/internal";
 import type { Headers } from "@sealane/wire/session";
 import { RequestError } from "../base/errors.js";
@@ -116,6 +116,15 @@ export function any<Params>(...rules: readonly Rule<Params>[]): Rule<Params> {
   const either: Rule<Params> = (state, request) => rules.some((rule) => atOnce(rule(state, request)));
   namedRoles.set(either, rules.flatMap(rolesIn));
   return either;
+}
+
+/**
+ * Whatever is no function would count as `everyone`, such as a missing rule or the name of a role.
+ * @throws {TypeError} unless the value is a rule or `everyone`.
+ */
+export function requireRule(what: string, value: unknown): void {
+  if (typeof value === "function" || Object.hasOwn(fieldsOf(value), "nobody")) return;
+  throw new TypeError(`${what} must be a rule, such as role("clerk"), authenticated or everyone`);
 }
 
 /** The roles that `role` has put into a rule. */

@@ -4,7 +4,9 @@
  * A handler is a function of the maps and the request. It also gets the time and random values from
  * there. So a simulation repeats it exactly.
  */
+
 import type { MapHandle, Reader, Transaction } from "@sealane/kv";
+import { fieldsOf } from "@sealane/wire";
 import type {
   HistoryRange,
   InputOf,
@@ -16,14 +18,17 @@ import type {
   Schema,
   Serialized,
 } from "@sealane/wire/api";
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
 import { RequestError } from "../base/errors.js";
 import { acceptWith, type Circumstances, type EndpointRequest, type RoutedRequest } from "./accept.js";
 import { atOnce } from "./at-once.js";
-import { type Caller, type Everyone, type Rule, rolesIn } from "./callers.js";
+import { type Caller, type Everyone, type Rule, requireRule, rolesIn } from "./callers.js";
 import { checked, type DetailedReply, sendable } from "./reply.js";
 import type { ReadAnswer, SendableResult, WriteAnswer } from "./result-types.js";
 
 /** Any value, as a query without a schema has them. */
+const ASKED: Known = { query: ANY, reply: ANY, conditional: FLAG };
+
 type Texts = Readonly<Record<string, string | undefined>>;
 type AnySchema = Schema<unknown, unknown>;
 type Optional<S> = S | undefined;
@@ -174,6 +179,7 @@ export function read<
   },
 ): Endpoint<Path, Types<Path, Params, Query, undefined, ReadAnswer<Result<Reply, Exclude<Value, undefined>>>>> &
   SendableResult<Result<Reply, Value>> {
+  checkEndpoint("read", definition, "handler", ASKED);
   const accept = acceptWith(definition, undefined);
   const handler = definition.handler as Handler<Reader>;
   return {
@@ -231,6 +237,7 @@ export function write<
   },
 ): Endpoint<Path, Types<Path, Params, Query, Body, WriteAnswer<Result<Reply, Value>>>> &
   SendableResult<Result<Reply, Value>> {
+  checkEndpoint("write", definition, "handler", { ...ASKED, body: ANY, numbers: ["exact"] });
   const accept = acceptWith(definition, definition.body);
   const handler = definition.handler as Handler<Transaction>;
   return {
@@ -276,6 +283,7 @@ export function history<Path, K, V, Nobody = never, Params extends Optional<AnyS
     readonly at: KeyChangeAt<Serialized<V>>;
   }
 > {
+  checkEndpoint("history", definition, "key", { map: ANY });
   const accept = acceptWith(definition, undefined);
   const { name, key: keyCodec, value: valueCodec } = definition.map;
   const key = definition.key as (request: EndpointRequest) => K;
@@ -325,6 +333,7 @@ export function changes<Path, K, V, Nobody = never, Params extends Optional<AnyS
     readonly reply: MapChanges<Serialized<K>, Serialized<V>>;
   }
 > {
+  checkEndpoint("changes", definition, "prefix", { map: ANY, isWholeKey: FLAG });
   const accept = acceptWith(definition, undefined);
   const { name, key: keyCodec, value: valueCodec } = definition.map;
   const prefix = definition.prefix as (request: EndpointRequest) => K;
@@ -357,4 +366,12 @@ export function describe(
     body,
     reply,
   };
+}
+
+/** @param run - The option that has the endpoint's function. */
+function checkEndpoint(call: string, definition: object, run: string, more: Known): void {
+  checkOptions(call, definition, { allow: ANY, params: ANY, ...more, [run]: ANY });
+  const given = fieldsOf(definition);
+  requireRule(`the option "allow" of ${call}`, given.allow);
+  if (typeof given[run] !== "function") throw new TypeError(`the option "${run}" of ${call} must be a function`);
 }

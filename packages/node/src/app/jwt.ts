@@ -5,9 +5,11 @@
  * The ledger holds the issuer's public keys. So every node accepts the same tokens, and a node that
  * cannot reach the issuer accepts them too.
  */
+
 import { json, map, type Reader, utf8Text } from "@sealane/kv";
 import { fieldsOf } from "@sealane/wire";
 import { type IssuerKeys, parseIssuerKeys } from "@sealane/wire/api";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import { RequestError } from "../base/errors.js";
 import { type AuthenticationContext, type Authenticator, NotMine } from "./callers.js";
 import { type Claims, type Token, tokenIn } from "./token.js";
@@ -64,6 +66,9 @@ export interface JwtChoices extends Omit<JwtOptions, "audience"> {
  * also those for other services.
  */
 export function jwt(options: JwtOptions | JwtChoices): Authenticator {
+  checkOptions("jwt", options, { issuer: ANY, audience: ANY, client: ANY, roles: ANY, rolesClaim: ANY });
+  if (options.roles !== undefined && options.rolesClaim !== undefined)
+    throw new TypeError('jwt takes "roles" or "rolesClaim", and not both');
   const { issuer, audience, client, rolesClaim = "roles", roles }: JwtChoices = options;
   if (audience === undefined && client === undefined) {
     throw new TypeError(`jwt for ${issuer}: say with "audience" or "client" which tokens are for this service`);

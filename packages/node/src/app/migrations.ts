@@ -9,7 +9,7 @@
 import { type MapHandle, type Reader, type Transaction, u64 } from "@sealane/kv";
 import { MIGRATIONS_TABLE } from "@sealane/ledger/internal";
 import { base64, equalBytes, fromBase64, hex, type WriteSet } from "@sealane/wire";
-import { shape } from "@sealane/wire/internal";
+import { ANY, checkOptions, shape } from "@sealane/wire/internal";
 import { jsonTable, SINGLE } from "../base/tables.js";
 import { atOnce } from "./at-once.js";
 import type { Random } from "./random.js";
@@ -102,6 +102,7 @@ export function migration<K, V>(
       },
     };
   }
+  checkOptions("migration", change, { map: ANY, each: ANY });
   return { name, before: change.map, step: (tx, context, after) => changeEntries(tx, change, context, after) };
 }
 

@@ -1,6 +1,8 @@
 /** What a handler returns, and the checks before the node sends it. */
+
 import { fieldsOf, type TxId } from "@sealane/wire";
 import { applySchema, Decimal, type Schema } from "@sealane/wire/api";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { replyHeaders } from "../base/http.js";
 import { answerText } from "../base/request.js";
 
@@ -27,12 +29,15 @@ export interface ReplyDetails {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
+const DETAILS: Known<ReplyDetails> = { status: ANY, txId: ANY, claimsDigest: ANY, headers: ANY };
+
 /** The answer of a write, with details for the node. `detailed` makes it. */
 export class DetailedReply<Body> {
   readonly body: Body;
   readonly details: ReplyDetails;
 
   constructor(body: Body, details: ReplyDetails) {
+    checkOptions("detailed", details, DETAILS);
     const { status = 200, headers } = details;
     if (!(Number.isInteger(status) && status >= 200 && status <= 599)) {
       throw new RangeError(`a reply has an HTTP status from 200 to 599, not ${status}`);

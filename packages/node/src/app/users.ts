@@ -18,7 +18,7 @@ import {
   type User,
   type UsersPage,
 } from "@sealane/wire/api";
-import { reservedFor } from "@sealane/wire/internal";
+import { ANY, checkOptions, reservedFor } from "@sealane/wire/internal";
 import { conflict, malformed, RequestError } from "../base/errors.js";
 import { assertTakesAnyData } from "../base/tables.js";
 import type { AuthenticationContext, Authenticator, Caller } from "./callers.js";
@@ -144,8 +144,10 @@ export interface TestUser {
 }
 
 /** @returns the entry of a user whose only proof is an API key. */
-export function userWithKey({ sha256 }: Pick<CryptoSuite, "sha256">, { apiKey, roles }: TestUser): User {
-  return { roles, credentials: [{ type: "api-key", digest: hex(sha256(utf8(apiKey))) }] };
+export function userWithKey(suite: Pick<CryptoSuite, "sha256">, user: TestUser): User {
+  checkOptions("userWithKey", user, { apiKey: ANY, roles: ANY });
+  const { apiKey, roles } = user;
+  return { roles, credentials: [{ type: "api-key", digest: hex(suite.sha256(utf8(apiKey))) }] };
 }
 
 const WORDS = { certificate: "certificate", "api-key": "API key" } as const;

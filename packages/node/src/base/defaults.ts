@@ -15,6 +15,9 @@ export const NODE_DEFAULTS = {
   scrubEveryMs: 7 * 24 * 3_600_000,
 };
 
+/** A backup may wait only half of the election timeout. A replica demands the same number. */
+export const HEARTBEATS_PER_ELECTION_MIN = 3;
+
 /**
  * The flag of V8 with which the command runs a node. V8 counts buffers towards the growth of its
  * heap, but chooses the allowed growth without them. Under long values it would therefore collect

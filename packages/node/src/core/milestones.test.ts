@@ -35,6 +35,7 @@ it.each([
   [false, [], ISSUER],
 ])("with tellsHost %s, a host gets the outputs %j, and polls the issuer %s", (tellsHost, expected, polled) => {
   const app = defineApp({
+    name: "milestones",
     authenticate: [jwt({ issuer: ISSUER, audience: "shop" })],
     endpoints: { "GET /me": read({ allow: authenticated, handler: () => ({}) }) },
   });

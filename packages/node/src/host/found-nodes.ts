@@ -1,17 +1,29 @@
 /** Founds a service for several machines on this one, and leaves a directory for each node. */
+
 import { setTimeout as delay } from "node:timers/promises";
 import type { Address } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
 import { defineApp } from "../app/app.js";
 import { logApp } from "../app/log/log-app.js";
 import { LOG_APP } from "../app/ownership.js";
 import type { RunningNode } from "./running-node.js";
 import { StandIns } from "./shared/stand-ins.js";
+import { checkService } from "./start/check-options.js";
 import type { NewService, NodeOptions } from "./start/options.js";
 import { startNode } from "./start-node.js";
 import { vote } from "./vote.js";
 
 const LOOK_EVERY_MS = 20;
+const KNOWN: Known<Founding> = {
+  nodes: ANY,
+  service: ANY,
+  appName: ANY,
+  public: FLAG,
+  voters: ANY,
+  actions: ANY,
+  signal: ANY,
+};
 
 export interface PlannedNode {
   /** A new directory. */
@@ -49,7 +61,10 @@ export interface Founding {
 export async function foundNodes(
   founding: Founding,
 ): Promise<{ readonly serviceCertificate: string; readonly nodeIds: readonly string[] }> {
+  checkOptions("foundNodes", founding, KNOWN);
+  checkService(founding.service);
   const { nodes: plans, service, voters, actions = [], appName } = founding;
+  for (const plan of plans) checkOptions("a planned node", plan, { dataDir: ANY, node: ANY, api: ANY });
   const app =
     appName === undefined ? {} : { app: appName === LOG_APP ? logApp : defineApp({ name: appName, endpoints: {} }) };
   const failure = new AbortController();

@@ -2,12 +2,14 @@
  * Starts a whole service in this process. It lives in a temporary directory, and ends with the
  * test.
  */
+
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { parseAddress } from "@sealane/wire";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { DEFAULT_APP } from "../app/ownership.js";
 import { type TestUser, userWithKey } from "../core/index.js";
 import { DataDir } from "./directory/data-dir.js";
@@ -17,8 +19,9 @@ import { readSetting } from "./setting-file.js";
 import { NodeError } from "./shared/errors.js";
 import { freePorts } from "./shared/free-ports.js";
 import { FREE_PORT } from "./shared/stand-ins.js";
+import { CURVES, checkSharedOptions, SHARED_OPTIONS } from "./start/check-options.js";
 import { type NewService, type NodeOptions, type Settings, settingsOf } from "./start/options.js";
-import { startWith } from "./start-node.js";
+import { isUsed, startWith } from "./start-node.js";
 import { vote } from "./vote.js";
 
 export interface ClusterOptions
@@ -51,6 +54,7 @@ export interface Cluster extends AsyncDisposable {
   stop(): Promise<void>;
 }
 
+const KNOWN: Known<ClusterOptions> = { nodes: ANY, dir: ANY, users: ANY, curve: CURVES, ...SHARED_OPTIONS };
 const NODES_MAX = 9;
 /** Nobody waits long in a test for a new primary. */
 const TIMING = { electionTimeoutMs: 1_000, heartbeatMs: 50 };
@@ -64,10 +68,13 @@ const TIMING = { electionTimeoutMs: 1_000, heartbeatMs: 50 };
  * const api = connect<typeof app>(cluster);
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
+  checkOptions("startCluster", options, KNOWN);
+  checkSharedOptions(options);
   const { nodes: count = 3, dir: kept, users = {}, curve, ...nodeOptions } = options;
   if (!Number.isInteger(count) || count < 1 || count > NODES_MAX) {
     throw new RangeError(`a cluster for tests has 1 to ${NODES_MAX} nodes, not ${count}`);
   }
+  for (const user of Object.values(users)) checkOptions("a user", user, { apiKey: ANY, roles: ANY });
   const dir = kept ?? (await mkdtemp(join(tmpdir(), "sealane-cluster-")));
   const nodes: RunningNode[] = [];
   const addresses = new Map<number, Pick<NodeOptions, "node" | "api">>();
@@ -129,6 +136,13 @@ function clusterSettings(options: NodeOptions): Settings {
  * @throws NodeError `data-dir-damaged`, and the errors of `survey`.
  */
 async function checkDirectories(dir: string, count: number): Promise<number[]> {
+  if (await isUsed(new DataDir(join(dir, `node${count}`)))) {
+    const what = `${dir} holds more than ${count} nodes, and a majority of them may be missing`;
+    throw new NodeError(
+      "data-dir-in-use",
+      `${what}. Start all of them with --nodes (in a program: nodes), or choose a new directory.`,
+    );
+  }
   const unused: number[] = [];
   let founder: readonly string[] = [];
   for (let index = 0; index < count; index++) {

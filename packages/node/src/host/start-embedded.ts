@@ -4,7 +4,7 @@ import type { Curve } from "@sealane/crypto";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { isLockName, NODE_FILES } from "@sealane/ledger/names/internal";
 import { formatAddress, safeText } from "@sealane/wire";
-import { isStrayFile } from "@sealane/wire/internal";
+import { ANY, checkOptions, FLAG, isStrayFile, type Known } from "@sealane/wire/internal";
 import { type App, defineApp } from "../app/app.js";
 import { claimOf } from "../app/app-claim.js";
 import { type Authenticator, everyone } from "../app/callers.js";
@@ -62,6 +62,21 @@ export interface EmbeddedOptions extends Pick<NodeOptions, "dataDir" | "observer
   readonly isTemporary?: boolean;
 }
 
+const KNOWN: Known<EmbeddedOptions> = {
+  dataDir: ANY,
+  observer: ANY,
+  signal: ANY,
+  archives: ANY,
+  cacheBytes: ANY,
+  app: ANY,
+  naming: ANY,
+  create: FLAG,
+  restoring: ANY,
+  onRestoring: ANY,
+  clock: ANY,
+  isTemporary: FLAG,
+};
+
 export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
   readonly app: App;
   readonly lastCommit: string;
@@ -75,6 +90,7 @@ export interface EmbeddedNode extends Pick<LocalNode, "closed" | "stop"> {
  * `startNode`.
  */
 export async function startEmbeddedNode(options: EmbeddedOptions): Promise<EmbeddedNode> {
+  checkOptions("startEmbeddedNode", options, KNOWN);
   const { naming, app: given, restoring, onRestoring, create = true, clock, isTemporary = false, ...others } = options;
   const rest = { ...others, cacheBytes: options.cacheBytes ?? CACHE_BYTES };
   if (typeof given === "object" && !isOwnApp(given))

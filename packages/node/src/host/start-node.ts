@@ -19,7 +19,8 @@ import { Problems } from "./shared/problems.js";
 import { FREE_PORT } from "./shared/stand-ins.js";
 import { type AttestationOptions, attestedKeys, formatOf } from "./start/attest.js";
 import type { Site, Starter } from "./start/beginning.js";
-import { claimIn } from "./start/claim.js";
+import { checkNodeOptions, checkSharedOptions } from "./start/check-options.js";
+import { claimIn } from "./claim.js";
 import { comeBackAsNew } from "./start/come-back.js";
 import { found } from "./start/found.js";
 import { becomeTrusted, join } from "./start/join.js";
@@ -28,6 +29,7 @@ import { type JoinService, type ListenOptions, type NodeOptions, type Settings, 
 import { recover, restore } from "./start/recover.js";
 import { recoverByShares, restoreByShares } from "./start/recover-by-shares.js";
 import { resume } from "./start/resume.js";
+import { requireSameFounding, requireSameService } from "./start/same-service.js";
 import { withMlKem } from "./with-ml-kem.js";
 import { withPeers } from "./with-peers.js";
 
@@ -48,6 +50,7 @@ interface StartedNode extends RunningNode {
  * await node.stop();
  */
 export async function startNode(options: NodeOptions): Promise<StartedNode> {
+  checkNodeOptions(options);
   return startWith(options, settingsOf(options));
 }
 
@@ -110,6 +113,7 @@ export async function startWith(
  * @param attestation - Give it in the process of an attested node, which must follow no link there.
  */
 export async function holdsNode(path: string, attestation?: AttestationOptions): Promise<boolean> {
+  checkSharedOptions({ ...(attestation && { attestation }) });
   return isUsed(new DataDir(path, undefined, attestation && formatOf(attestation)));
 }
 
@@ -207,7 +211,12 @@ async function comeBack(
       "The recovery of this node's service was interrupted. Recover the service from this node again. If it came from a backup, restore that again.";
     throw new NodeError("recovery-unfinished", message);
   }
-  if (keyring !== undefined) return resume(site, keyring);
+  if (keyring !== undefined && held.type === "node") {
+    requireSameService(site, held, service);
+    const beginning = await resume(site, keyring);
+    if (service.type === "new") await requireSameFounding(site, beginning, service);
+    return beginning;
+  }
   if (wasTrustedAsAttested) return comeBackAsNew(site, file, given);
   if (url === undefined) {
     const message = "The directory does not say which service this node wants to join. Remove it, and join again.";
@@ -234,12 +243,12 @@ function mayAsk(
 }
 
 /**
- * A node that comes back listens where it did before, unless the options say otherwise. It also
- * keeps its published address, if that differs from the address where it listened.
+ * A node that comes back listens where it did before, unless the options have another host than ""
+ * or another port than 0. It also keeps a published address that differs from where it listened.
  */
 function listenOptions(given: ListenOptions | undefined, before?: Address, published?: string): ListenOptions {
   if (before === undefined || published === undefined) return given ?? FREE_PORT;
-  const { host, port } = given === undefined || given.port === 0 ? before : given;
+  const [host, port] = [given?.host || before.host, given?.port || before.port];
   if (given?.published !== undefined) return { host, port, published: given.published };
   return published === formatAddress(before) ? { host, port } : { host, port, published };
 }

@@ -1,4 +1,5 @@
 /** The keys inside a node, and the certificates that they sign (docs/spec/channel.md §3). */
+
 import {
   type CertificateTimes,
   type CryptoSuite,
@@ -12,6 +13,7 @@ import {
   spkiHash,
 } from "@sealane/crypto";
 import { formatAddress, type NodeId, parseNodeId } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 
 /**
  * The service's identity. Every trusted node holds the key and can endorse node certificates with
@@ -78,7 +80,9 @@ export function newServiceKeys(
   second: ServiceKeyOptions | number = {},
   third: ServiceKeyOptions = {},
 ): ServiceKeys {
-  const { curve = "P-384", former = 0 } = typeof second === "number" ? third : second;
+  const options = typeof second === "number" ? third : second;
+  checkOptions("newServiceKeys", options, { curve: ["P-256", "P-384"], former: ANY });
+  const { curve = "P-384", former = 0 } = options;
   const identity = createServiceIdentity(suite, {
     name: "Sealane service",
     curve,

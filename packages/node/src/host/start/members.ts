@@ -1,10 +1,12 @@
 /** The members of a new service. */
+
 import { createPublicKey } from "node:crypto";
 import { createSelfSigned, pemEncode } from "@sealane/crypto";
 import { readEncryptionKey, readMemberKey, readPrivateKey } from "@sealane/crypto/files";
 import { InputError } from "@sealane/crypto/input";
 import { nativeSuite as suite, nativeKeyWrapping as wrapping } from "@sealane/crypto/native";
 import { MEMBERS_MAX } from "@sealane/wire/api";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import { ALWAYS, type Member, readMember } from "../../core/state/identity.js";
 import type { KeyFiles } from "../directory/key-files.js";
 import type { EncryptionPair } from "../shared/encryption-keys.js";
@@ -58,6 +60,8 @@ export function readMembers(
   members: readonly (string | MemberOptions)[],
   { suite, wrapping } = systemEnvironment,
 ): Member[] {
+  for (const member of members)
+    if (typeof member !== "string") checkOptions("a member", member, { certificate: ANY, encryptionKey: ANY });
   if (members.length > MEMBERS_MAX) {
     throw new NodeError("bad-members", `A service has at most ${MEMBERS_MAX} members, not ${members.length}.`);
   }

@@ -9,7 +9,7 @@ import type { App } from "../../app/app.js";
 import { servingClaimOf } from "../../app/app-claim.js";
 import type { AppClaim } from "../../app/ownership.js";
 import { recordsApp } from "../../app/records-app.js";
-import { defaultTimeouts, NODE_DEFAULTS } from "../../base/defaults.js";
+import { defaultTimeouts, HEARTBEATS_PER_ELECTION_MIN, NODE_DEFAULTS } from "../../base/defaults.js";
 import type { NodeEvent } from "../../base/events.js";
 import type { CoreConfig } from "../../core/config.js";
 import { SIGNING_DEFAULTS, type SigningLimits, type Voting } from "../../core/state/config.js";
@@ -108,7 +108,7 @@ export interface RestoreService {
 }
 
 export interface ListenOptions {
-  /** Where to listen. Port 0 takes a free port. */
+  /** Where to listen. Port 0 takes a free port, or the one that the node had before. */
   readonly host: string;
   readonly port: number;
   /** `host:port` at which others reach this node, if that is different. */
@@ -140,7 +140,8 @@ export interface NodeOptions extends Voting {
   readonly dataDir: string;
   /**
    * How the node begins to take part. A node that is in the directory already continues, also with
-   * `new` and `join`. So a program can always start its node with the same options.
+   * `new` and `join`. So a program can always start its node with the same options. Those that
+   * describe another service than the one in the directory are refused.
    */
   readonly service: NewService | JoinService | ResumeNode | RecoverService | RestoreService;
   /**
@@ -163,9 +164,9 @@ export interface NodeOptions extends Voting {
   /** Where web pages connect. Give it at each start. Default: nowhere. */
   readonly web?: WebOptions;
   /**
-   * The application. Must be the same on all nodes. Default: JSON records and events, for users with
-   * an API key. A new service writes its first key to `setting.txt` in the directory. A ledger that
-   * has run another application refuses that default.
+   * The application. Must be the same on all nodes. Default: JSON records and events, for users
+   * with an API key. A new service writes its first key to `setting.txt` in the directory. A ledger
+   * that has run another application refuses that default.
    */
   readonly app?: App;
   /**
@@ -265,9 +266,9 @@ export function settingsOf({ service, ...options }: NodeOptions, environment = s
       ? defaultTimeouts(heartbeatMs, given.readLease !== undefined)
       : { electionTimeoutMs: chosenMs };
   const { electionTimeoutMs } = timeouts;
-  if (!(heartbeatMs > 0 && heartbeatMs < electionTimeoutMs)) {
-    const what = `heartbeatMs (${heartbeatMs}) must be above 0`;
-    throw new RangeError(`${what} and below electionTimeoutMs (${electionTimeoutMs})`);
+  if (electionTimeoutMs < HEARTBEATS_PER_ELECTION_MIN * heartbeatMs) {
+    const what = `electionTimeoutMs (${electionTimeoutMs}) must be at least ${HEARTBEATS_PER_ELECTION_MIN} times`;
+    throw new RangeError(`${what} heartbeatMs (${heartbeatMs}), or no primary would keep its role`);
   }
   const { readLease } = given;
   if (readLease !== undefined && !(readLease.clockDriftMax >= 0 && readLease.clockDriftMax < 1)) {
@@ -278,9 +279,6 @@ export function settingsOf({ service, ...options }: NodeOptions, environment = s
     throw new RangeError(
       `cacheBytes must be a whole number of at least ${CACHE_BYTES_MIN}, not ${JSON.stringify(cacheBytes)}`,
     );
-  const { scrubEveryMs } = rest;
-  if (!(scrubEveryMs > 0 && Number.isFinite(scrubEveryMs)))
-    throw new RangeError(`scrubEveryMs must be a number above 0, not ${scrubEveryMs}`);
   const isProtected = given.attestation?.type === "snp";
   if (isProtected && service.type === "restore" && service.ledgerSecrets.length > 0) {
     throw new RangeError("the host may know these ledgerSecrets. Give none, and let the members give their shares");

@@ -1,11 +1,11 @@
 /** Decides when a node without `public` closes its service (docs/spec/node.md §7). */
-import { type AppClaim, DEFAULT_APP, LOG_APP } from "../../app/ownership.js";
-import type { DataDir } from "../directory/data-dir.js";
-import { wasClosedLater } from "../dry-run.js";
-import type { NodeOptions } from "./options.js";
+import { type AppClaim, DEFAULT_APP, LOG_APP } from "../app/ownership.js";
+import type { DataDir } from "./directory/data-dir.js";
+import { wasClosedLater } from "./dry-run.js";
+import type { NodeOptions } from "./start/options.js";
 
 /**
- * A new service has no users who could be locked out. Any other ledger must have been closed before.
+ * A new service has no users who could be locked out. Any other ledger must be closed already.
  * @param isHeld - Whether the directory holds a node already.
  */
 export async function claimIn(
