@@ -15,6 +15,7 @@ x-node: &node
     interval: 5s
 
 x-settings: &settings
+  # A new service is closed anyway. This also closes a folder that you bring.
   SEALANE_APP: sealane/log
   SEALANE_DATA_DIR: /data/ledger
   SEALANE_API: 0.0.0.0:8001

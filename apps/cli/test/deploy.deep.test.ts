@@ -83,8 +83,10 @@ onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", async ()
     SEALANE_URL: `https://${host(index)}:8001`,
     SEALANE_SERVICE_CERT: join(dir, "service.pem"),
   });
+  const asUser = (index: number) => ({ ...through(index), SEALANE_USER_API_KEY: join(dir, "setting.txt") });
+  const asMember = (index: number) => ({ ...through(index), SEALANE_MEMBER_KEY: join(dir, "recovery-key.pem") });
   const admit = async (index: number, by: number): Promise<string> => {
-    const id = await untilKnown(data(index), through(by));
+    const id = await untilKnown(data(index), asMember(by));
     await shell(trust.replace("NODE_ID", id), through(by));
     await untilReady(host(index));
     return id;
@@ -96,16 +98,20 @@ onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", async ()
   const founder = pod(0);
   await untilReady(host(0));
   await shell(KUBECTL + after + second);
-  expect((await readdir(data(0))).filter((name) => /^member.*private/.test(name))).toEqual([]);
-  const lostId = await untilKnown(data(0), through(0));
+  expect((await readdir(data(0))).filter((name) => /^member.*private|^recovery|^setting/.test(name))).toEqual([]);
+  const lostId = await untilKnown(data(0), asMember(0));
   const others = [pod(1), pod(2)];
   await admit(1, 0);
   await admit(2, 0);
-  expect(await command(["put", "ship", "1"], "", through(0))).toMatchObject({ code: 0 });
+  expect(await command(["put", "ship", "2"], "", through(0))).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/API key/),
+  });
+  expect(await command(["put", "ship", "1"], "", asUser(0))).toMatchObject({ code: 0 });
 
   await founder.kill();
   await rm(join(dir, "sealane-0"), { recursive: true });
-  await expect.poll(async () => (await command(["put", "later", "1"], "", through(1))).code, PATIENTLY).toBe(0);
+  await expect.poll(async () => (await command(["put", "later", "1"], "", asUser(1))).code, PATIENTLY).toBe(0);
   expect(await pod(0).end).toMatchObject({
     code: 1,
     stderr: expect.stringContaining("Another node of this service uses"),
@@ -114,7 +120,7 @@ onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", async ()
   expect((await shell(KUBECTL + steps, through(1))).stdout).toMatch(new RegExp(`^ +${lostId} +trusted`));
   const newcomer = pod(0);
   await admit(0, 1);
-  expect(await command(["get", "ship"], "", through(0))).toMatchObject({ out: ["1"] });
+  expect(await command(["get", "ship"], "", asUser(0))).toMatchObject({ out: ["1"] });
 
   // All pods start at once, and none is ready. Each continues even without the ConfigMap.
   await Promise.all([newcomer, ...others].map(({ kill }) => kill()));
@@ -128,7 +134,7 @@ onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", async ()
   await Promise.all(again.map(({ kill }) => kill()));
   await shell(`${KUBECTL}rm -r sealane-?; kubectl create configmap sealane-service --from-file=service.pem`);
   expect(await pod(0).end).toMatchObject({ code: 1, stderr: expect.stringContaining("no other pod is ready") });
-  const key = ["--encryption-key", join(dir, "member0.encryption.private.pem"), "--out", join(dir, "secrets.json")];
+  const key = ["--encryption-key", join(dir, "recovery-key.pem"), "--out", join(dir, "secrets.json")];
   expect(await command(["ledger", "recover-secrets", backup, ...key])).toMatchObject({ code: 0 });
 });
 
@@ -160,7 +166,11 @@ onLinux("with systemd, three founded nodes start, and a fourth can read its cert
   const paths = ["later/etc/sealane", "later/etc/sealane/service.pem"];
   expect(await Promise.all(paths.map(modeOf))).toEqual(["755", "644"]);
   const env = { SEALANE_URL: `https://${NETWORK}.1:8001`, SEALANE_SERVICE_CERT: join(dir, "service.pem") };
-  const id = await untilKnown(later, env);
+  const id = await untilKnown(later, { ...env, SEALANE_USER_API_KEY: join(dir, "user.key") });
+  expect(await command(["put", "ship", "1"], "", env)).toMatchObject({
+    code: 1,
+    err: expect.stringMatching(/API key/),
+  });
   for (const name of ["alice", "bob"]) await shell(`sealane trust ${id} --member-key members/${name}/signing.pem`, env);
   await untilReady(`${NETWORK}.4`);
 });

@@ -22,7 +22,13 @@ test("today's node joins 0.3.0, and a remedy waits until 0.3.0 has left", async 
   );
   const start = async (release: typeof today, name: string, service: today.NodeOptions["service"]) => {
     const attestation = { type: "snp", standIn: { verifyQuote: amd.verifyQuote, files: amd.machine().files } } as const;
-    const node = await release.startNode({ dataDir: join(dir, name), service, attestation, public: true, electionTimeoutMs: 30_000 });
+    const node = await release.startNode({
+      dataDir: join(dir, name),
+      service,
+      attestation,
+      public: true,
+      electionTimeoutMs: 30_000,
+    });
     node.closed.catch(() => {});
     onTestFinished(() => node.stop().catch(() => {}));
     return node;
