@@ -59,8 +59,8 @@ export type FrameVerdict = "authentic" | "unproven" | "forged";
  * Return `"forged"` if only an attacker sends such a frame. Then the connection is closed, unless
  * it is already authentic.
  *
- * If the handler throws, the TCP connection is closed with `handler-failed`. On the in-memory
- * network, `advance` throws the error.
+ * If the handler throws, the TCP connection is closed with `handler-failed`, and the error goes to
+ * the option `onError`. On the in-memory network, `advance` throws the error.
  */
 export type FrameHandler = (frame: Frame) => FrameVerdict;
 

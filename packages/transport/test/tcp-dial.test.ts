@@ -1,6 +1,6 @@
 /** What can go wrong while a transport listens or connects. */
 import { FRAME_CHANNEL, FRAME_CONSENSUS } from "@sealane/wire/messages";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { TransportError } from "../src/index.js";
 import { tcp } from "../src/tcp.js";
 import { testId } from "../src/testing/test-node.js";
@@ -98,8 +98,9 @@ test("a connection that breaks is made again", async () => {
   expect(alice.happened("closed")[1]).toMatchObject({ reason: "ended" });
 });
 
-test("a frame handler that throws closes the connection, and the event has its error", async () => {
-  const alice = await world.node(ALICE);
+test("a frame handler that throws closes the connection, and the program gets its error", async () => {
+  const errors = [];
+  const alice = await world.node(ALICE, { onError: (error) => errors.push(error) });
   const failure = new Error("the handler has a bug");
   alice.verdict = () => {
     throw failure;
@@ -110,7 +111,20 @@ test("a frame handler that throws closes the connection, and the event has its e
   );
   await until(() => raw.closed);
   expect(alice.happened("closed")).toMatchObject([{ reason: "handler-failed", cause: failure }]);
-  expect(alice.received).toHaveLength(1);
+  expect([alice.received.length, errors]).toEqual([1, [failure]]);
+});
+
+test("without `onError`, the error of a frame handler is an uncaught exception", async () => {
+  const uncaught = Promise.withResolvers();
+  process.setUncaughtExceptionCaptureCallback(uncaught.resolve);
+  onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
+  const alice = await world.node(ALICE);
+  const failure = new Error("the disk is full");
+  alice.verdict = () => {
+    throw failure;
+  };
+  (await world.dial(alice)).socket.write(frameBytes(FRAME_CHANNEL, BOB, HELLO));
+  expect(await uncaught.promise).toBe(failure);
 });
 
 test("close ends in time even if a peer does not read", async () => {

@@ -13,7 +13,6 @@ export function linkWatch(problems: Problems): LinkObserver {
     else if (event.type === "accepted") problems.worked(ACCEPT);
     else if (event.type === "connected") problems.worked(`connect to node ${event.peer}`);
     else if (event.type !== "closed") return;
-    else if (event.reason === "handler-failed") problems.failed("handle a message of another node", event.cause);
     else if (event.reason === "dial-failed" || event.reason === "dial-timeout")
       problems.missed(`connect to node ${event.peer}`, event.cause ?? "its address does not answer");
   };

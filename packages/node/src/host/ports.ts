@@ -82,7 +82,13 @@ export class Ports {
     const listen = standIns ? { node: FREE_PORT, api: FREE_PORT } : at;
     const webIdentity = web && (await readWebCertificate(web, hostDirOf(setup)));
     const pages = new WebPages(web?.origins ?? [], app.headers);
-    const links = { onFrame: handlers.handleFrame, onPeerDown: handlers.handlePeerDown, onLink: linkWatch(problems) };
+    const onError = (error: unknown): void => problems.failed("handle a message of another node", error);
+    const links = {
+      onFrame: handlers.handleFrame,
+      onError,
+      onPeerDown: handlers.handlePeerDown,
+      onLink: linkWatch(problems),
+    };
     const transport = await tcp({ self: keys.id, listen: listen.node, bufferBytesMax: PEER_BYTES_MAX, ...links }).catch(
       (cause: unknown) => {
         if (!(cause instanceof TransportError)) throw cause;

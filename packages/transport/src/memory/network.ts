@@ -6,7 +6,9 @@
  * otherwise. When a transport closes, frames that it has already sent still arrive. After a cut or
  * a crash they are lost. In both cases the nodes must prove again who they are.
  */
+
 import { concatBytes, type NodeId } from "@sealane/wire";
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
 import { FRAME_HEADER_BYTES, type FrameType } from "@sealane/wire/messages";
 import { TransportError } from "../errors.js";
 import type { CloseReason, Transport } from "../transport.js";
@@ -36,6 +38,20 @@ export interface InMemoryNetworkOptions {
    */
   readonly scrubPayloads?: boolean;
 }
+
+const OF_NETWORK: Known<InMemoryNetworkOptions> = {
+  random: ANY,
+  addresses: ["assumed", "required"],
+  scrubPayloads: FLAG,
+};
+const OF_FAULTS: Known<NetworkFaults> = {
+  ...{ loss: ANY, duplicate: ANY, reorder: ANY, reset: ANY },
+  ...{ delayMs: ANY, reorderMs: ANY, bytesPerMs: ANY },
+};
+const OF_TRANSPORT: Known<InMemoryTransportOptions> = {
+  ...{ self: ANY, onFrame: ANY, onLink: ANY, onPeerDown: ANY },
+  ...{ frameBytesMax: ANY, unprovenFrameBytesMax: ANY, bufferBytesMax: ANY },
+};
 
 export interface InMemoryNetwork {
   /** @throws {TransportError} `id-in-use` while another transport has this id. */
@@ -94,6 +110,7 @@ export const DELIVERIES_PER_ADVANCE_MAX = 100_000;
  * network.advance(1);
  */
 export function inMemoryNetwork(options: InMemoryNetworkOptions): ResettableNetwork {
+  checkOptions("inMemoryNetwork", options, OF_NETWORK);
   return new MemoryNetwork(options);
 }
 
@@ -150,6 +167,7 @@ class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
   }
 
   transport(options: InMemoryTransportOptions): Transport {
+    checkOptions("transport", options, OF_TRANSPORT);
     if (this.#endpoints.has(options.self)) {
       throw new TransportError("id-in-use", `the network already has an open transport for ${options.self}`);
     }
@@ -159,6 +177,7 @@ class MemoryNetwork implements ResettableNetwork, EndpointNetwork {
   }
 
   setFaults(faults: Partial<NetworkFaults>): void {
+    checkOptions("setFaults", faults, OF_FAULTS);
     const next = { ...this.#faults, ...faults };
     checkFaults(next);
     this.#faults = next;

@@ -1,5 +1,6 @@
 /** The options of a TCP transport, with their defaults. */
 import type { BackoffRange, NodeId } from "@sealane/wire";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { BUFFER_BYTES_MAX, FRAME_BYTES_MAX, UNPROVEN_FRAME_BYTES_MAX } from "../limits.js";
 import type { FrameHandler, LinkObserver, PeerDownHandler } from "../transport.js";
 import { LOBBY_LIMITS, type LobbyLimits } from "./lobby.js";
@@ -10,6 +11,8 @@ export interface TcpOptions {
   /** Port 0 takes a free port. `TcpTransport.address` tells which. */
   readonly listen: { readonly host: string; readonly port: number };
   readonly onFrame: FrameHandler;
+  /** Gets what `onFrame` throws. By default that becomes an uncaught exception. */
+  readonly onError?: (error: unknown) => void;
   readonly onLink?: LinkObserver;
   readonly onPeerDown?: PeerDownHandler;
   /** The largest frame on an authentic connection, in both directions. Default 64 MiB. */
@@ -57,7 +60,16 @@ export const DIAL_BACKOFF: BackoffRange = { minMs: 100, maxMs: 5000 };
 const DIAL_TIMEOUT_MS = 5000;
 const CLOSE_TIMEOUT_MS = 1000;
 
+const KNOWN: Known<TcpOptions> = {
+  ...{ self: ANY, listen: ANY, onFrame: ANY, onError: ANY, onLink: ANY, onPeerDown: ANY, random: ANY },
+  ...{ frameBytesMax: ANY, unprovenFrameBytesMax: ANY, bufferBytesMax: ANY, unprovenConnections: ANY },
+  ...{ dialBackoff: ANY, dialTimeoutMs: ANY, keepaliveMs: ANY, closeTimeoutMs: ANY },
+};
+
 const DEFAULTS = {
+  onError: (error: unknown) => {
+    throw error;
+  },
   onLink: () => undefined,
   frameBytesMax: FRAME_BYTES_MAX,
   bufferBytesMax: BUFFER_BYTES_MAX,
@@ -77,9 +89,20 @@ export interface TcpSettings
   readonly tickMs: number;
 }
 
-/** @throws {RangeError} when a limit or a time is not positive. */
+/**
+ * @throws {TypeError} for an unknown option. `RangeError` when a limit or a time is not positive.
+ */
 export function tcpSettings(options: TcpOptions): TcpSettings {
-  const { listen: _, keepaliveMs, ...given } = { ...DEFAULTS, ...options };
+  checkOptions("tcp", options, KNOWN);
+  checkOptions('"listen"', options.listen, { host: ANY, port: ANY });
+  checkOptions('"dialBackoff"', options.dialBackoff, { minMs: ANY, maxMs: ANY });
+  checkOptions('"unprovenConnections"', options.unprovenConnections, { total: ANY, perNetwork: ANY, perPeer: ANY });
+  const { self, onFrame } = options;
+  if (typeof onFrame !== "function") throw new TypeError('the option "onFrame" of tcp must be a function');
+  const defined: Partial<TcpOptions> = Object.fromEntries(
+    Object.entries(options).filter(([, each]) => each !== undefined),
+  );
+  const { listen: _, keepaliveMs, ...given } = { ...DEFAULTS, ...defined, self, onFrame };
   const { frameBytesMax, bufferBytesMax, dialTimeoutMs, closeTimeoutMs, unprovenConnections, dialBackoff } = given;
   const unprovenFrameBytesMax = given.unprovenFrameBytesMax ?? UNPROVEN_FRAME_BYTES_MAX;
   const positive = [

@@ -190,6 +190,7 @@ class Links implements TcpTransport, PeerHost {
       verdict = this.settings.onFrame({ from: sender, type, payload, stranger: isKnown ? undefined : remoteNetwork });
     } catch (error) {
       connection.destroy("handler-failed", error);
+      queueMicrotask(() => this.settings.onError(error));
       return;
     }
     if (verdict === "unproven" || connection.authentic || connection.closed) return;

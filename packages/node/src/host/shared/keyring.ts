@@ -135,14 +135,15 @@ export function acceptKeyring(suite: CryptoSuite, node: NodeKeys, pinned: Uint8A
   try {
     const service = suite.importPrivateKey(pemDecode("PRIVATE KEY", network.servicePrivateKey));
     const certificate = pemDecode("CERTIFICATE", network.endorsedCertificate);
-    const curves = nodeCurves(service.publicKey.curve);
-    const endorsed = verifyEndorsement(suite, certificate, pinned, { curves });
+    // The ledger decides who may act, so a wrong clock shuts no node out.
+    const options = { curves: nodeCurves(service.publicKey.curve), ignoresTime: true };
+    const endorsed = verifyEndorsement(suite, certificate, pinned, options);
     if (!suite.equal(endorsed.publicKey.spki, node.keyPair.publicKey.spki))
       throw new Error("another node's certificate");
     const keys = serviceKeys(suite, service, pinned);
     const own = endorseNode(suite, keys, { id: node.id, publicKey: node.keyPair.publicKey, hosts: [] });
     // This throws unless the private key belongs to the pinned certificate.
-    verifyEndorsement(suite, own, pinned, { curves });
+    verifyEndorsement(suite, own, pinned, options);
     const { nodes, view } = network;
     const ledgerSecrets = network.ledgerSecrets.map(decodeSecret);
     return { service: keys, certificate, ledgerSecrets, nodes, ...(view === undefined ? {} : { view }) };
