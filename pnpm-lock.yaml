@@ -184,6 +184,9 @@ catalogs:
     typescript:
       specifier: 6.0.3
       version: 6.0.3
+    typescript-api:
+      specifier: npm:typescript@6.0.3
+      version: 6.0.3
 
 importers:
 
@@ -1059,6 +1062,9 @@ importers:
       '@noble/post-quantum':
         specifier: 'catalog:'
         version: 0.8.2
+      '@sealane/wire':
+        specifier: workspace:*
+        version: link:../wire
     devDependencies:
       '@peculiar/asn1-ecc':
         specifier: 'catalog:'
@@ -1830,6 +1836,9 @@ importers:
       typescript:
         specifier: 'catalog:'
         version: 7.1.2
+      typescript-api:
+        specifier: catalog:typedoc
+        version: typescript@6.0.3
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(vite@8.4.6(@types/node@26.6.13)(yaml@2.9.1))

@@ -56,7 +56,7 @@ function openDialler(self: Identity, form: Form): Endpoint {
 
 /** Two programs that meet for the first time. Each call of `connect` reads its credentials too. */
 async function openProgram(self: Identity, role: "source" | "sink"): Promise<Shaker> {
-  const options = { ...optionsOf(self), requirePostQuantum: true };
+  const options = optionsOf(self);
   const listener = role === "source" ? await listen({ ...options, port: 0 }, () => undefined) : undefined;
   return {
     port: listener?.port ?? 0,

@@ -1,5 +1,6 @@
 /** The public classes of this package. `channel-end.ts` implements their methods. */
 import { mlKemOf } from "@sealane/crypto/ml-kem/internal";
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
 import {
   ChannelEnd,
   type ChannelOptions,
@@ -9,6 +10,7 @@ import {
 } from "./channel-end.js";
 import { withBooleanVerdict } from "./deprecated/verdict.js";
 import { RECORDS_MAX } from "./limits.js";
+import type { ChannelTrust } from "./party.js";
 import { ExchangeV1 } from "./v1/exchange.js";
 import { RecordLayerV1 } from "./v1/record-layer.js";
 
@@ -17,8 +19,7 @@ import { RecordLayerV1 } from "./v1/record-layer.js";
  * or `idle`, and send its frames before anything that you seal later. Times are milliseconds
  * of one clock that does not step back, such as `performance.now()`.
  *
- * It speaks version 3, which adds ML-KEM-1024 to the curve. With a peer of release 0.4.0 or earlier
- * it speaks version 2, and the output `established` says so.
+ * It speaks version 3, which adds ML-KEM-1024 to the curve, and refuses a peer without that.
  *
  * Bytes from the peer never make a method throw. Mistakes of the caller throw a `RangeError`.
  *
@@ -32,7 +33,9 @@ import { RecordLayerV1 } from "./v1/record-layer.js";
  * }
  */
 export class Channel extends ChannelEnd {
-  /** @throws {RangeError} for limits out of bounds, for wrong ids, and for a misplaced option. */
+  /**
+   * @throws {RangeError} for limits out of bounds and wrong ids. `TypeError` for a wrong option.
+   */
   constructor(options: ChannelOptions, parts?: ChannelParts) {
     super(checked(options), parts ?? { kem: options.version === undefined ? mlKemOf(options.suite) : undefined });
     if (options.version === undefined || parts !== undefined) return;
@@ -90,14 +93,25 @@ export class ChannelV1 extends Channel {
   }
 }
 
-/** Refuses misplaced options. Each of them would otherwise allow version 2 without a warning. */
+const KNOWN: Known<ChannelOptions> = {
+  suite: ANY,
+  self: ANY,
+  peer: ANY,
+  trust: ANY,
+  limits: ANY,
+  cache: ANY,
+  version: [1, 2],
+};
+const OF_TRUST: Known<ChannelTrust> = {
+  ...{ serviceCertificate: ANY, previous: ANY, trusted: ANY, curves: ANY },
+  ...{ nowMs: ANY, ignoresTime: FLAG, requirePostQuantum: FLAG },
+};
+
 function checked(options: ChannelOptions): ChannelOptions {
-  const { version, trust } = options;
-  if (version !== undefined && version !== 1 && version !== 2) {
-    throw new RangeError("the option version may only be 1 or 2. Leave it out to get version 3");
-  }
-  const names = [...Object.keys(options), ...Object.keys(trust).map((name) => `trust.${name}`)];
-  const wrong = names.find((name) => /quantum/i.test(name) && name !== "trust.requirePostQuantum");
-  if (wrong !== undefined) throw new RangeError(`there is no option ${wrong}. Write trust.requirePostQuantum`);
+  checkOptions("Channel", options, KNOWN);
+  checkOptions('"trust"', options.trust, OF_TRUST);
+  const { nowMs, ignoresTime } = options.trust;
+  if (nowMs !== undefined && (ignoresTime || typeof nowMs !== "function"))
+    throw new TypeError('the option "nowMs" of "trust" must be a function, and cannot be used with "ignoresTime"');
   return options;
 }

@@ -1,4 +1,5 @@
 /** The limits of one channel: use of keys, time-outs, queues and rates. */
+import { ANY, checkOptions } from "@sealane/wire/internal";
 
 /**
  * After 2^24.5 records the security margin of one AES-256-GCM key is used up. No configuration may
@@ -52,11 +53,14 @@ export const DEFAULT_LIMITS: ChannelLimits = {
   backoffMsMax: 5_000,
 };
 
+const KNOWN = Object.fromEntries(Object.keys(DEFAULT_LIMITS).map((name) => [name, ANY]));
+
 /**
  * Fills in the defaults.
  * @throws {RangeError} if a limit is not a positive integer, is too high, or contradicts another.
  */
 export function resolveLimits(overrides: Partial<ChannelLimits> = {}): ChannelLimits {
+  checkOptions('"limits"', overrides, KNOWN);
   const limits = { ...DEFAULT_LIMITS, ...overrides };
   for (const [name, value] of Object.entries(limits)) {
     if (!Number.isSafeInteger(value) || value < 1) throw new RangeError(`limit ${name} must be a positive integer`);

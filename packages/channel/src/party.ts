@@ -29,15 +29,15 @@ export interface ChannelTrust {
   readonly previous?: PreviousService | undefined;
   /** Says whether a node is known now. The channel calls this for every handshake message. */
   readonly trusted: (id: NodeId) => boolean;
-  /**
-   * Unix time in milliseconds. Without it the channel does not check certificates' validity times.
-   */
+  /** The time at which certificates must be valid, in ms since 1970. Default: `Date.now`. */
   readonly nowMs?: () => number;
+  /** Accepts certificates that have expired or are not valid yet. Then `trusted` alone decides. */
+  readonly ignoresTime?: boolean;
   /** Which curves the peer's node key may be on, if not the default ones. */
   readonly curves?: readonly Curve[];
   /**
-   * Refuses a peer that lacks version 3, such as a program of release 0.4.0. The channel reads it
-   * again for every handshake message, so it may be a getter. It does not end keys in use.
+   * Whether a peer without ML-KEM is refused. Default true. The channel reads it again for every
+   * handshake message, so it may be a getter. It does not end keys in use.
    */
   readonly requirePostQuantum?: boolean | undefined;
 }

@@ -6,7 +6,7 @@ import { ChannelV1 } from "../src/v1.js";
 import { makeWorld } from "./harness.js";
 
 const { low, high, service } = makeWorld();
-const trust = { serviceCertificate: service.certificate, trusted: () => true };
+const trust = { serviceCertificate: service.certificate, trusted: () => true, requirePostQuantum: false };
 const options: ChannelOptions = { suite, self: low, peer: high.id, trust };
 const GARBAGE = Uint8Array.of(1, 2, 3);
 

@@ -317,8 +317,12 @@ export class Pair {
         trusted: () => true,
         ...(world.low.keyPair.publicKey.curve === "P-256" ? { curves: ["P-256"] } : {}),
         ...trust,
+        // Many tests forge messages of version 2, as a node in an upgrade still accepts them.
         get requirePostQuantum() {
-          return (versions?.[side] ?? version) === 3 && trust?.requirePostQuantum;
+          return (
+            (versions?.[side] ?? version) === 3 &&
+            (trust && "requirePostQuantum" in trust ? trust.requirePostQuantum : false)
+          );
         },
       },
       ...(limits === undefined ? {} : { limits }),

@@ -4,7 +4,7 @@
  */
 import { nativeSuite } from "@sealane/crypto/native";
 import { concatBytes, nodeIdBytes, utf8 } from "@sealane/wire";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { forgeFinal, forgeInit, forgeResponse } from "./forge.js";
 import { CONFIRM, establishedPair, FINAL, flip, INIT, makeWorld, Pair, RESPONSE } from "./harness.js";
 
@@ -169,12 +169,12 @@ describe("refused without any effect", () => {
     expect(pair.handle("high", pair.handshake(FINAL)[0] ?? new Uint8Array(0))).toEqual(["untrusted"]);
   });
 
-  it("an expired certificate, but only if the owner gives a time", () => {
-    const expired = { nowMs: () => Date.parse("2050-01-01") };
-    expect(new Pair({ world }).handle("high", forgeInit(world, "low"))).toEqual([]);
-    expect(new Pair({ world, trust: expired }).handle("high", forgeInit(world, "low"))).toEqual([
-      "certificate-expired",
-    ]);
+  it("an expired certificate, by the system's clock or by the owner's, unless the owner ignores the time", () => {
+    const refusals = (trust) => new Pair({ world, trust }).handle("high", forgeInit(world, "low"));
+    expect(refusals({})).toEqual([]);
+    expect(refusals({ nowMs: () => Date.parse("2050-01-01") })).toEqual(["certificate-expired"]);
+    using _ = vi.spyOn(Date, "now").mockReturnValue(Date.parse("2050-01-01"));
+    expect([refusals({}), refusals({ ignoresTime: true })]).toEqual([["certificate-expired"], []]);
   });
 
   it("an endorsed node that acts as another node", () => {

@@ -49,7 +49,12 @@ export function replay({ serviceCertificate, initiator, responder, header, plain
       },
     };
     const requirePostQuantum = refusal?.requiresVersion3 === true && own === initiator;
-    const trust = { serviceCertificate: fromHex(serviceCertificate), trusted: () => true, requirePostQuantum };
+    const trust = {
+      serviceCertificate: fromHex(serviceCertificate),
+      trusted: () => true,
+      requirePostQuantum,
+      ignoresTime: true,
+    };
     const kem = own.version === 2 ? undefined : mlKem;
     return new Channel({ suite, self: selfOf(own), peer: selfOf(peer).id, trust }, { kem });
   };

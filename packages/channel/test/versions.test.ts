@@ -140,8 +140,8 @@ describe.each(SIDES)("an old %s end", (old) => {
     expect(channel.describe(pair.nowMs).version).toBe(2);
   });
 
-  it.each(SIDES)("gets no keys and no message with `requirePostQuantum`, if the %s end begins", (first) => {
-    const pair = new Pair({ world, versions: withOld(old), trust: { requirePostQuantum: true } });
+  it.each(SIDES)("gets no keys and no message by default, if the %s end begins", (first) => {
+    const pair = new Pair({ world, versions: withOld(old), trust: { requirePostQuantum: undefined } });
     pair.sendEncrypted(first, "first", "secret");
     pair.run(20_000);
     expect(pair.logs[other(old)].rejected).toContain("not-post-quantum");
@@ -173,7 +173,7 @@ describe("`requirePostQuantum`", () => {
   it.each([{ requirePostQuantum: true }, { trust: { ...trust, requirePostquantum: true } }, { version: 3 }])(
     "is not lost in silence by a mistake with the options: %#",
     (mistake) => {
-      expect(() => new Channel({ ...options, ...mistake })).toThrow(/Write trust.requirePostQuantum|Leave it out/);
+      expect(() => new Channel({ ...options, ...mistake })).toThrow(TypeError);
     },
   );
 

@@ -53,7 +53,10 @@ describe.each([
 
   test("a client that trusts a self-signed certificate accepts it", async () => {
     const key = pemEncode("PRIVATE KEY", suite.exportPrivateKey(node.privateKey));
-    const cert = pemEncode("CERTIFICATE", createSelfSigned(suite, node, { ...options, name: "node" }));
+    const cert = pemEncode(
+      "CERTIFICATE",
+      createSelfSigned(suite, node, { ...options, publicKey: undefined, name: "node" }),
+    );
     expect(await handshake({ ca: cert, key, cert }, { ca: cert, key, cert }, "127.0.0.1")).toMatchObject({
       client: true,
     });

@@ -86,14 +86,10 @@ export function endorsedKey(
   certificate: Uint8Array,
   curves?: readonly Curve[],
 ): PublicKey {
-  const allowed = trust.curves ?? curves;
   try {
     if (keyOf !== undefined) return keyOf(certificate);
-    return verifyEndorsement(suite, certificate, trust.serviceCertificate, {
-      cache,
-      ...(allowed && { curves: allowed }),
-      ...(trust.nowMs === undefined ? {} : { nowMs: trust.nowMs() }),
-    }).publicKey;
+    const options = { cache, curves: trust.curves ?? curves, nowMs: trust.nowMs?.(), ignoresTime: trust.ignoresTime };
+    return verifyEndorsement(suite, certificate, trust.serviceCertificate, options).publicKey;
   } catch (error) {
     if (error instanceof CertificateError) throw new HandshakeError(`certificate-${error.code}`, { cause: error });
     throw error;

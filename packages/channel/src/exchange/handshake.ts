@@ -198,9 +198,9 @@ export function makeConfirm(handshakeId: Uint8Array, { isHybrid, send }: Session
   return concatBytes(header, send.seal(FRAME_CHANNEL, header));
 }
 
-/** Refuses version 2 if the owner requires version 3. Call it only for a genuine message. */
-function refuseIfRequired({ trust }: Party): void {
-  if (trust.requirePostQuantum) throw new HandshakeError("not-post-quantum");
+/** Refuses version 2 unless the owner allows it. Call it only for a genuine message. */
+function refuseIfRequired({ trust, kem }: Party): void {
+  if (kem !== undefined && trust.requirePostQuantum !== false) throw new HandshakeError("not-post-quantum");
 }
 
 function encapsulate({ kem }: Party, kemKey: Uint8Array): ReturnType<MlKem["encapsulate"]> {

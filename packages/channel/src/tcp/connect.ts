@@ -1,6 +1,7 @@
 /** The end of a connection that dials, and dials again after a break. */
 import { nativeSuite as suite } from "@sealane/crypto/native";
 import { type Address, type BackoffRange, backoffMs, formatAddress } from "@sealane/wire";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import type { Connection } from "./connection.js";
 import { ConnectionError, interrupted } from "./errors.js";
 import { CONNECTION_ID_BYTES, type Frame } from "./frames.js";
@@ -8,7 +9,7 @@ import { Link } from "./link.js";
 import { codeOf, refusalOf } from "./link-errors.js";
 import { quoted, type Trusted } from "./peer.js";
 import { Session, withReason } from "./session.js";
-import { type ConnectionOptions, readSettings, type Settings, wholeNumber } from "./settings.js";
+import { type ConnectionOptions, OF_CONNECTION, readSettings, type Settings, wholeNumber } from "./settings.js";
 
 const BACKOFF: BackoffRange = { minMs: 10, maxMs: 1000 };
 
@@ -19,6 +20,8 @@ export interface ConnectOptions extends ConnectionOptions {
   readonly connectTimeoutMs?: number | undefined;
 }
 
+const KNOWN: Known<ConnectOptions> = { ...OF_CONNECTION, peer: ANY, connectTimeoutMs: ANY };
+
 /**
  * Connects to a program that has called `listen`. It resolves when each has proven its name.
  * @throws {ConnectionError} `bad-credentials`, `untrusted`, `refused` and `incompatible` at once,
@@ -27,6 +30,7 @@ export interface ConnectOptions extends ConnectionOptions {
  * const connection = await connect({ port: 7000, credentials: "client.pem", peer: "server" });
  */
 export async function connect(options: ConnectOptions): Promise<Connection> {
+  checkOptions("connect", options, KNOWN);
   // Without a name, each holder of a certificate could pose as the listener.
   if (options.peer === undefined) throw new TypeError("Give the name in the listener's certificate as `peer`.");
   const port = wholeNumber("port", options.port, 1, 0xffff);

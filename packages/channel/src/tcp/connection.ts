@@ -44,8 +44,6 @@ export interface Connection extends AsyncIterable<Message> {
 /**
  * - `interrupted`: the TCP connection is broken. Messages wait until `reconnected`.
  * - `rekeyed`: new keys are in use.
- * - `not-post-quantum`: `peer` runs release 0.4.0 or earlier. So a later quantum computer could
- *   open a recording of this connection. It comes once, before the first message.
  * - `failed`: the connection has ended with an error.
  * - `turned-away`: a listener has ended a TCP connection that had not become part of a connection.
  * - `renewed`: this program has taken new credentials. Here `peer` describes this program.
@@ -56,7 +54,7 @@ export interface Connection extends AsyncIterable<Message> {
  * program.
  */
 export type ConnectionEvent =
-  | { readonly type: "reconnected" | "rekeyed" | "renewed" | "not-post-quantum"; readonly peer: Peer }
+  | { readonly type: "reconnected" | "rekeyed" | "renewed"; readonly peer: Peer }
   | {
       readonly type: "interrupted" | "failed" | "not-renewed" | "expiring";
       readonly peer: Peer;

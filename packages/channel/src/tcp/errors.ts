@@ -8,7 +8,7 @@
  * - `untrusted`: this program refuses the certificate of the other one.
  * - `refused`: the other program refuses this one's certificate.
  * - `incompatible`: the other program speaks another protocol, or another version of this one. Or
- *   it lacks the key exchange that `requirePostQuantum` asks for.
+ *   it lacks ML-KEM.
  * - `busy`: the listener has too many connections, or too many strangers.
  * - `interrupted`: one TCP connection was cut, was silent, or carried changed bytes. This code
  *   appears only in events and as a `cause`, because the connection is made again.

@@ -16,7 +16,7 @@ export function refusalOf(reason: string, advice = ""): ConnectionError {
 }
 
 export function notPostQuantum(): ConnectionError {
-  const what = "The other program has no post-quantum key exchange, and `requirePostQuantum` is set.";
+  const what = "The other program has no post-quantum key exchange.";
   return new ConnectionError("incompatible", `${what} Update it to Sealane 0.5.0 or later.`);
 }
 

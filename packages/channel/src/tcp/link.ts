@@ -112,11 +112,6 @@ export class Link {
     return this.#secured?.standing.other;
   }
 
-  /** Whether the keys resist quantum computers. It holds for the life of an open link. */
-  get isPostQuantum(): boolean {
-    return this.#secured?.channel.version === 3;
-  }
-
   get tickMs(): number {
     return this.#tickMs;
   }

@@ -3,6 +3,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import { TransportError } from "@sealane/transport";
 import { Lobby, listen as listenAt } from "@sealane/transport/sockets";
 import { hex } from "@sealane/wire";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { Strangers } from "../exchange/strangers.js";
 import type { Connection } from "./connection.js";
 import { ConnectionError, interrupted } from "./errors.js";
@@ -11,7 +12,7 @@ import { Link } from "./link.js";
 import { refusalOf } from "./link-errors.js";
 import type { Trusted } from "./peer.js";
 import { Session } from "./session.js";
-import { type ConnectionOptions, readSettings, type Settings, wholeNumber } from "./settings.js";
+import { type ConnectionOptions, OF_CONNECTION, readSettings, type Settings, wholeNumber } from "./settings.js";
 
 /** How many sockets may wait for their proof. A new one takes the place of an old one. */
 const LOBBY = { total: 256, perNetwork: 64, perPeer: 256 };
@@ -41,6 +42,8 @@ export interface Listener {
 
 type Handler = (connection: Connection) => unknown;
 
+const KNOWN: Known<ListenOptions> = { ...OF_CONNECTION, peer: ANY, connectionsMax: ANY, onError: ANY };
+
 /**
  * Waits for programs that call `connect`.
  * @param handler - Called once for each connection, and not again after a reconnection. If it
@@ -52,6 +55,7 @@ type Handler = (connection: Connection) => unknown;
  * });
  */
 export async function listen(options: ListenOptions, handler: Handler): Promise<Listener> {
+  checkOptions("listen", options, KNOWN);
   if (typeof handler !== "function") throw new TypeError("Give `listen` a function that handles each connection.");
   const port = wholeNumber("port", options.port, 0, 0xffff);
   const connectionsMax = wholeNumber("connectionsMax", options.connectionsMax ?? 1024);

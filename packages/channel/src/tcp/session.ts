@@ -146,8 +146,6 @@ export class Session implements Connection {
       return;
     }
     if (!this.#isNew) this.#settings.notify({ type: "reconnected", peer: this.peer });
-    // Only the same process can resume a connection, so a later link has the same version.
-    else if (!link.isPostQuantum) this.#settings.notify({ type: "not-post-quantum", peer: this.peer });
     this.#isNew = false;
     this.#transmit(parts);
     this.#ask();

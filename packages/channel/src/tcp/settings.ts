@@ -1,4 +1,5 @@
 /** The options that `connect` and `listen` share, with their defaults. */
+import { ANY, type Known } from "@sealane/wire/internal";
 import type { ConnectionEvent } from "./connection.js";
 import type { Credentials } from "./credentials.js";
 import { Keeper } from "./keeper.js";
@@ -7,23 +8,10 @@ import { Source } from "./source.js";
 /** A timer of Node.js cannot wait longer. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
-const OPTIONS = [
-  "host",
-  "port",
-  "credentials",
-  "peer",
-  "timeoutMs",
-  "stallTimeoutMs",
-  "rekeyAfterMs",
-  "requirePostQuantum",
-  "onEvent",
-  "connectTimeoutMs",
-  "connectionsMax",
-  "onError",
-];
-/** The unknown options of which this process has warned. */
-const warned = new Set<string>();
-const WARNINGS_MAX = 256;
+export const OF_CONNECTION: Known<ConnectionOptions> = {
+  ...{ host: ANY, port: ANY, credentials: ANY, onEvent: ANY, requirePostQuantum: [true] },
+  ...{ timeoutMs: ANY, stallTimeoutMs: ANY, rekeyAfterMs: ANY },
+};
 
 export interface ConnectionOptions {
   /** Default "127.0.0.1", so that a listener is reachable from other machines only on purpose. */
@@ -43,10 +31,7 @@ export interface ConnectionOptions {
   readonly stallTimeoutMs?: number | undefined;
   /** How long keys are used. Default 1 h. They also change after 2^18 frames. */
   readonly rekeyAfterMs?: number | undefined;
-  /**
-   * Refuses a peer whose keys a later quantum computer could find, which is one of release 0.4.0 or
-   * earlier. By default such a peer is accepted, and the event `not-post-quantum` says so.
-   */
+  /** May only be true, because a peer without ML-KEM is always refused. */
   readonly requirePostQuantum?: boolean | undefined;
   /** Gets what a program may want to log. No event needs an answer. */
   readonly onEvent?: ((event: ConnectionEvent) => void) | undefined;
@@ -61,7 +46,6 @@ export interface Settings {
   readonly timeoutMs: number;
   readonly stallTimeoutMs: number;
   readonly rekeyAfterMs: number;
-  readonly requirePostQuantum: boolean;
   readonly notify: (event: ConnectionEvent) => void;
 }
 
@@ -69,16 +53,15 @@ export interface Settings {
 export async function readSettings(
   options: ConnectionOptions & { readonly peer?: string | readonly string[] | undefined },
 ): Promise<Settings> {
-  const { host = "127.0.0.1", peer, onEvent, requirePostQuantum = false } = options;
-  warnOfUnknown(options);
+  const { host = "127.0.0.1", peer, onEvent } = options;
   const names = peer === undefined ? undefined : [peer].flat();
-  if (names?.length === 0 || names?.some((name) => typeof name !== "string" || name === "")) {
-    throw new TypeError("The option `peer` must be a name, or a list with at least one name.");
+  // An unset variable must not let everybody in.
+  if ("peer" in options && !(names?.length && names.every((name) => typeof name === "string" && name !== ""))) {
+    const how = "To let in every holder of a certificate, leave it out.";
+    throw new TypeError(`The option \`peer\` must be a name, or a list with at least one name. ${how}`);
   }
   if (typeof host !== "string" || host === "")
     throw new TypeError("The option `host` must be a name or an IP address.");
-  if (typeof requirePostQuantum !== "boolean")
-    throw new TypeError("The option `requirePostQuantum` must be true or false.");
   const times = {
     timeoutMs: wholeNumber("timeoutMs", options.timeoutMs ?? 30_000),
     stallTimeoutMs: wholeNumber("stallTimeoutMs", options.stallTimeoutMs ?? 600_000),
@@ -88,17 +71,7 @@ export async function readSettings(
   const fetched = await source.fetch();
   // The program's code runs later, so it never sees or disturbs a half-made change.
   const notify = (event: ConnectionEvent): void => onEvent && queueMicrotask(() => onEvent(event));
-  return { host, keeper: new Keeper(source, fetched, notify), names, ...times, requirePostQuantum, notify };
-}
-
-/** A misspelled `peer` or `requirePostQuantum` would let in unwanted peers. */
-function warnOfUnknown(options: object): void {
-  for (const name of Object.keys(options)) {
-    if (OPTIONS.includes(name) || warned.has(name) || warned.size >= WARNINGS_MAX) continue;
-    warned.add(name);
-    const what = `\`connect\` and \`listen\` ignore the option ${JSON.stringify(name)}`;
-    process.emitWarning(`${what}. They know these: ${OPTIONS.join(", ")}.`, "Sealane");
-  }
+  return { host, keeper: new Keeper(source, fetched, notify), names, ...times, notify };
 }
 
 export function wholeNumber(option: string, value: number, min = 1, max = TIMER_MS_MAX): number {

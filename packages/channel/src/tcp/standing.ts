@@ -62,13 +62,13 @@ export class Standing {
    * Makes the link's channel. The channel lets this object check the peer's certificates, because
    * its own reader accepts only those of Sealane's services.
    */
-  createChannel({ rekeyAfterMs, requirePostQuantum }: Settings): ChannelEnd {
+  createChannel({ rekeyAfterMs }: Settings): ChannelEnd {
     const keyOf = (der: Uint8Array): PublicKey => this.#keyOf(der);
     const options = {
       suite,
       self: this.#own.self,
       peer: NodeId.parse(this.other.peer.fingerprint),
-      trust: { serviceCertificate: this.#authority.der, trusted: () => true, requirePostQuantum },
+      trust: { serviceCertificate: this.#authority.der, trusted: () => true },
       limits: { ...LIMITS, rekeyAtAgeMs: rekeyAfterMs },
     };
     class LinkExchange extends Exchange {

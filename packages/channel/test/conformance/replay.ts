@@ -98,7 +98,11 @@ class Replay {
         certificate: pemDecode("CERTIFICATE", identity.certificate_pem),
       },
       peer: NodeId.parse(settings.peer_id),
-      trust: { serviceCertificate: pemDecode("CERTIFICATE", anchor.certificate_pem), trusted: () => true },
+      trust: {
+        serviceCertificate: pemDecode("CERTIFICATE", anchor.certificate_pem),
+        trusted: () => true,
+        ignoresTime: true,
+      },
       limits: {
         recordsMax: settings.message_limit ?? recorded.message_limit,
         handshakeTimeoutMs: recorded.min_gap_ms,

@@ -222,7 +222,7 @@ function makeLive({ side, version, flaw }: Program): Live {
     suite: withFlaw(recorded.suite, flaw),
     self: world[side],
     peer: world[other(side)].id,
-    trust: { serviceCertificate: world.service.certificate, trusted: () => true },
+    trust: { serviceCertificate: world.service.certificate, trusted: () => true, requirePostQuantum: false },
     limits: LIMITS,
     cache,
   });

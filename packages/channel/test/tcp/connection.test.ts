@@ -1,6 +1,5 @@
-import { once } from "node:events";
 import { expect, test } from "vitest";
-import { MESSAGE_BYTES_MAX } from "../../src/tcp.js";
+import { createCredentials, listen, MESSAGE_BYTES_MAX } from "../../src/tcp.js";
 import { errorOf, is, pattern, same, startPair, textsOf } from "./pair.js";
 import { passAll } from "./relay.js";
 
@@ -80,11 +79,14 @@ test("two programs of this release meet `requirePostQuantum`, and report nothing
   await client.send("hello");
   expect((await server.receive())?.text).toBe("hello");
   expect([events.all, serverEvents.all]).toEqual([[], []]);
-  await expect(startPair({ requirePostQuantum: "false" })).rejects.toThrow("must be true or false");
+  await expect(startPair({ requirePostQuantum: false })).rejects.toThrow("must be true");
 });
 
-test("a misspelled option gets a warning", async () => {
-  const warning = once(process, "warning");
-  await startPair({ requirePostquantum: true });
-  expect(String(await warning)).toMatch(/ignore the option "requirePostquantum".*requirePostQuantum/);
+test.each([
+  [{ peers: ["backup"] }, 'listen has no option "peers"'],
+  [{ peer: undefined }, "leave it out"],
+  [{ connectTimeoutMs: 1 }, 'listen has no option "connectTimeoutMs"'],
+])("a listener with %o does not start", async (mistake, message) => {
+  const { server: credentials } = createCredentials("server");
+  await expect(listen({ port: 0, credentials, ...mistake }, () => {})).rejects.toThrow(message);
 });

@@ -4,6 +4,7 @@
  * OpenSSL and Node's TLS accept them.
  */
 
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
 import { samePublicBytes } from "../bytes.js";
 import { curveFacts } from "../encoding/curves.js";
 import { bits, element, integer, objectId, sequence } from "../encoding/der.js";
@@ -90,11 +91,16 @@ export interface EndorseOptions extends SubjectOptions {
   readonly publicKey: PublicKey;
 }
 
+const OF_TIMES: Known<CertificateTimes> = { notBefore: ANY, notAfter: ANY };
+const OF_SERVICE: Known<ServiceOptions> = { name: ANY, curve: ANY, pathLength: ANY, ...OF_TIMES };
+const OF_SUBJECT: Known<SubjectOptions> = { name: ANY, hosts: ANY, ...OF_TIMES };
+
 /**
  * Generates a key pair and its self-signed service certificate.
  * @throws {RangeError} if the name or the times break the rules of {@link ServiceOptions}.
  */
 export function createServiceIdentity(suite: CryptoSuite, options: ServiceOptions): ServiceIdentity {
+  checkOptions("createServiceIdentity", options, OF_SERVICE);
   const keyPair = suite.generateKeyPair(options.curve ?? "P-384");
   const name = commonName(options.name);
   const certificate = signCertificate(suite, keyPair, {
@@ -128,6 +134,7 @@ export function endorseService(
   former: Uint8Array,
   options: CertificateTimes & { readonly pathLength: number; readonly notForTls?: boolean },
 ): Uint8Array {
+  checkOptions("endorseService", options, { pathLength: ANY, notForTls: FLAG, ...OF_TIMES });
   const issuer = parseCertificate(suite, service.certificate);
   const { publicKey, subjectDer, isCa, subjectKeyId } = parseCertificate(suite, former);
   if (!issuer.isCa || !isCa) throw new CertificateError("anchor-not-ca");
@@ -157,6 +164,7 @@ export function endorseService(
  * const certificate = endorse(suite, service, options);
  */
 export function endorse(suite: CryptoSuite, service: ServiceIdentity, options: EndorseOptions): Uint8Array {
+  checkOptions("endorse", options, { publicKey: ANY, ...OF_SUBJECT });
   const issuer = parseCertificate(suite, service.certificate);
   if (!issuer.isCa) throw new CertificateError("anchor-not-ca");
   if (!samePublicBytes(issuer.publicKey.spki, service.keyPair.publicKey.spki)) {
@@ -179,6 +187,7 @@ export function endorse(suite: CryptoSuite, service: ServiceIdentity, options: E
  * @throws {RangeError} if the name, hosts or times break the rules of {@link SubjectOptions}.
  */
 export function createSelfSigned(suite: CryptoSuite, keyPair: KeyPair, options: SubjectOptions): Uint8Array {
+  checkOptions("createSelfSigned", options, OF_SUBJECT);
   const name = commonName(options.name);
   const { publicKey } = keyPair;
   return signCertificate(suite, keyPair, {

@@ -38,7 +38,7 @@ describe("an endorsed certificate", () => {
     }
   });
 
-  test("is accepted at any time, unless a time is given", () => {
+  test("is accepted only while it is valid", () => {
     const begin = times.notBefore.getTime();
     const end = times.notAfter.getTime();
     expect(verify(leaf, anchor)).toBe("accepted");
@@ -52,7 +52,16 @@ describe("an endorsed certificate", () => {
     const der = endorse(suite, short, { publicKey: node.publicKey, name: "n", hosts: [], ...times });
     expect(verify(der, short.certificate, { nowMs: Date.parse("2024-06-01") })).toBe("accepted");
     expect(verify(der, short.certificate, { nowMs: Date.parse("2026-01-01") })).toBe("expired");
+    expect(verify(der, short.certificate)).toBe("expired");
+    expect(verify(der, short.certificate, { ignoresTime: true })).toBe("accepted");
   });
+
+  test.each([{ nowMs: Number.NaN }, { nowMs: "2026" }, { nowMs: 0, ignoresTime: true }])(
+    "is not checked at %o",
+    (options) => {
+      expect(() => verifyEndorsement(suite, leaf, anchor, options)).toThrow(TypeError);
+    },
+  );
 
   test.each(["P-384", "P-256"] as const)("may have its key on %s if the service is on P-256", (curve) => {
     const small = createServiceIdentity(suite, { name: "s", curve: "P-256", ...times });
@@ -120,7 +129,11 @@ describe("is refused", () => {
     ],
     ["bad-signature", "a changed certificate", () => [replaced(leaf, "a node", "b node"), anchor]],
     ["bad-signature", "a signature of zeros", () => [unsigned(), anchor]],
-    ["issuer-mismatch", "a self-signed certificate", () => [createSelfSigned(suite, node, good), anchor]],
+    [
+      "issuer-mismatch",
+      "a self-signed certificate",
+      () => [createSelfSigned(suite, node, { ...good, publicKey: undefined }), anchor],
+    ],
     ["not-end-entity", "the service certificate itself", () => [anchor, anchor]],
     [
       "not-end-entity",

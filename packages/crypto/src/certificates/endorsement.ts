@@ -9,6 +9,7 @@
  * certificate that may issue others. This check refuses that certificate itself.
  */
 
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
 import { samePublicBytes } from "../bytes.js";
 import { signatureFromDer } from "../encoding/signature-encoding.js";
 import { CertificateError } from "../errors.js";
@@ -16,19 +17,23 @@ import type { CryptoSuite, Curve } from "../suite.js";
 import { type Certificate, parseCertificate } from "./certificate.js";
 import type { EndorsementCache } from "./endorsement-cache.js";
 import { PURPOSE } from "./fields.js";
+import { timeOfDayMs } from "./time-of-day.js";
 
 export interface EndorsementOptions {
+  /** The time at which both certificates must be valid, in ms since 1970. Default: now. */
+  readonly nowMs?: number | undefined;
   /**
-   * Unix time in milliseconds. Without it the times of validity are not checked, because a node may
-   * have no trusted clock.
+   * Accepts certificates that have expired or are not valid yet. Use it for stored signatures, or
+   * if you have no trusted clock and something else decides who may act.
    */
-  readonly nowMs?: number;
+  readonly ignoresTime?: boolean | undefined;
   /** The curves that the node's key may be on. Default: P-384, and that of the service key. */
-  readonly curves?: readonly Curve[];
+  readonly curves?: readonly Curve[] | undefined;
   /** Remembers certificates that passed, so each signature is verified only once. */
   readonly cache?: EndorsementCache;
 }
 
+const KNOWN: Known<EndorsementOptions> = { nowMs: ANY, ignoresTime: FLAG, curves: ANY, cache: ANY };
 const ACCEPTED_USAGES: readonly string[] = [PURPOSE.serverAuth, PURPOSE.clientAuth, PURPOSE.any];
 
 /**
@@ -47,7 +52,11 @@ export function verifyEndorsement(
   serviceDer: Uint8Array,
   options: EndorsementOptions = {},
 ): Certificate {
-  const { cache, nowMs: timeOfDayMs } = options;
+  checkOptions("verifyEndorsement", options, KNOWN);
+  const { cache, nowMs, ignoresTime } = options;
+  // Every comparison with NaN is false, so such a time would pass.
+  if (nowMs !== undefined && (ignoresTime || !Number.isFinite(nowMs)))
+    throw new TypeError('the option "nowMs" must be a number of ms since 1970, and cannot be used with "ignoresTime"');
   let pair = cache?.get(suite, leafDer, serviceDer);
   if (pair === undefined) {
     const service = cache?.anchor(suite, serviceDer) ?? parseCertificate(suite, serviceDer);
@@ -60,10 +69,7 @@ export function verifyEndorsement(
   const { leaf, service } = pair;
   const { curves = ["P-384", service.publicKey.curve] } = options;
   if (!curves.includes(leaf.publicKey.curve)) throw new CertificateError("unsupported-curve");
-  if (timeOfDayMs !== undefined) {
-    checkTime(leaf, timeOfDayMs);
-    checkTime(service, timeOfDayMs);
-  }
+  if (!ignoresTime) for (const each of [leaf, service]) checkTime(each, nowMs ?? timeOfDayMs());
   return leaf;
 }
 
@@ -109,7 +115,7 @@ function isSignedBy(suite: CryptoSuite, leaf: Certificate, service: Certificate)
 }
 
 /** The last second belongs to the period of validity (RFC 5280 §4.1.2.5). */
-function checkTime({ notBefore, notAfter }: Certificate, timeOfDayMs: number): void {
-  if (timeOfDayMs < notBefore.getTime()) throw new CertificateError("not-yet-valid");
-  if (timeOfDayMs >= notAfter.getTime() + 1_000) throw new CertificateError("expired");
+function checkTime({ notBefore, notAfter }: Certificate, nowMs: number): void {
+  if (nowMs < notBefore.getTime()) throw new CertificateError("not-yet-valid");
+  if (nowMs >= notAfter.getTime() + 1_000) throw new CertificateError("expired");
 }

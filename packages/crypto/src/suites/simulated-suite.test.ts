@@ -70,7 +70,7 @@ describe("the simulated suite", () => {
   });
 
   it("makes certificates that verify under their service alone", () => {
-    const times = { notBefore: new Date(0), notAfter: new Date(1e12) };
+    const times = { notBefore: new Date(0), notAfter: new Date(1e13) };
     const [service, other] = [1, 2].map(() => createServiceIdentity(suite, { name: "s", ...times }));
     if (service === undefined || other === undefined) throw new Error("two services");
     const { publicKey } = suite.generateKeyPair("P-384");

@@ -44,11 +44,15 @@ export const CHAIN_CASES: readonly CertificateCase[] = [
   ["bad-signature", "one signed by the node itself, in the service's name", () => signed(leaf, by(node))],
   ["bad-signature", "another's signature", () => edit(leaf, AT.signature, () => at(service.certificate, AT.signature))],
   ["bad-signature", "one changed after it was signed", () => edit(leaf, AT.serial, () => integer(1))],
-  ["issuer-mismatch", "a self-signed certificate", () => createSelfSigned(suite, node, good)],
+  [
+    "issuer-mismatch",
+    "a self-signed certificate",
+    () => createSelfSigned(suite, node, { ...good, publicKey: undefined }),
+  ],
   [
     "authority-key-mismatch",
     "a self-signed certificate in the service's name",
-    () => createSelfSigned(suite, node, { ...good, name: "Test service" }),
+    () => createSelfSigned(suite, node, { ...good, publicKey: undefined, name: "Test service" }),
   ],
   [
     "issuer-mismatch",

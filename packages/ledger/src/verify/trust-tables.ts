@@ -207,6 +207,7 @@ export class TrustTables {
     try {
       const { der } = this.#checker.keyOf(certificate);
       verifyEndorsement(this.#suite, der, this.#checker.keyOf(this.#service.cert).der, {
+        ignoresTime: true, // A ledger stays valid after its certificates have expired.
         curves: ["P-384", "P-256"],
         cache: this.#checker.endorsements,
       });

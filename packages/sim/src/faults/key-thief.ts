@@ -165,7 +165,7 @@ export class KeyThief {
     const known = this.#channels.get(peer);
     if (known !== undefined) return known;
     const { suite, id, keyPair, certificate, service } = this.#node.config;
-    const trust = { serviceCertificate: service.certificate, trusted: () => true };
+    const trust = { serviceCertificate: service.certificate, trusted: () => true, ignoresTime: true };
     const channel = new Channel({ suite, self: { id, keyPair, certificate }, peer, trust });
     this.#channels.set(peer, channel);
     return channel;

@@ -15,7 +15,7 @@ export function exchangeSamples(): readonly Sample[] {
 }
 
 function samplesOf(format: Format, parts?: Record<string, never>): readonly Sample[] {
-  const trust = { serviceCertificate: service.certificate, trusted: () => true };
+  const trust = { serviceCertificate: service.certificate, trusted: () => true, ignoresTime: true };
   const atAlice = new Channel({ suite: repeatingSuite(0xa1), self: alice, peer: bob.id, trust }, parts);
   const atBob = new Channel({ suite: repeatingSuite(0xb1), self: bob, peer: alice.id, trust }, parts);
 

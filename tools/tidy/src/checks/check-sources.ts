@@ -8,12 +8,14 @@ import { IMPORT_TABLE } from "./table.js";
 const OBJECTS = new Set(["console", "Buffer", "process", "performance"]);
 const FUNCTIONS = new Set(["setTimeout", "setInterval", "setImmediate", "queueMicrotask"]);
 const CALLS = new Set(["Date.now", "Math.random"]);
+/** This file says why it may read the clock. */
+const CLOCK = "packages/crypto/src/certificates/time-of-day.ts";
 
 /** Finds uses of clocks, timers, random numbers, the console or Node's globals in pure parts. */
 export function checkPurity(repository: Repository, table = IMPORT_TABLE): readonly Violation[] {
   const violations: Violation[] = [];
   for (const [file, parts] of partsOfSources(importGraph(repository), table)) {
-    if (!parts.some((part) => part.pure)) continue;
+    if (file === CLOCK || !parts.some((part) => part.pure)) continue;
     walk(parse(file, repository.get(file) ?? ""), (node) => {
       const use = impureUse(node);
       if (use !== undefined) violations.push(`${file}: ${use} in a pure part`);

@@ -81,7 +81,7 @@ function beside(main: Part, entry: string, more: Partial<Part>): Part {
   return { ...main, entry, pure: false, ...more };
 }
 
-const crypto = pure([], CRYPTO_NPM);
+const crypto = pure(["@sealane/wire"], CRYPTO_NPM);
 const verify = pure(["@sealane/crypto", "@sealane/crypto/input", "@sealane/wire"], ["@noble/curves", "@noble/hashes"]);
 const ledger = pure(["@sealane/crypto", "@sealane/crypto/input", ...VERIFY, ...WIRE], ["cborg"]);
 const attestation: Part = {

@@ -190,7 +190,7 @@ async function readOptions(flags: ChannelFlags): Promise<SessionOptions> {
 
 function checkEndorsed(suite: CryptoSuite, leaf: Uint8Array, service: Uint8Array, flags: ChannelFlags): void {
   try {
-    verifyEndorsement(suite, leaf, service, { curves: ["P-384", "P-256"] });
+    verifyEndorsement(suite, leaf, service, { curves: ["P-384", "P-256"], ignoresTime: true });
   } catch (cause) {
     if (!(cause instanceof CertificateError)) throw cause;
     throw new CliError(`"${flags.cert}" is not endorsed by "${flags.serviceCert}" (${cause.code})`, { cause });

@@ -320,6 +320,7 @@ export class Peers {
           return isRecorded() && previous?.nodes.includes(peer) === true ? previous : undefined;
         },
         trusted: (node) => this.#peers.has(node),
+        ignoresTime: true, // The ledger decides who may act, so a wrong clock shuts no node out.
         curves: nodeCurves(identities.service.keyPair.publicKey.curve),
         get requirePostQuantum() {
           return requiresHybrid();

@@ -67,7 +67,7 @@ it("a service certificate that ends is renewed, for the same key, and what the o
   expect({ notBefore, notAfter }).toEqual(ALWAYS);
   // Clients with the old certificate and with the new one accept the same node.
   for (const pinned of [identity.certificate, renewed.serviceCertificate])
-    verifyEndorsement(suite, renewed.certificate, pinned);
+    verifyEndorsement(suite, renewed.certificate, pinned, { ignoresTime: true });
 });
 
 it("a primary checks the certificates of all nodes, and checks again when it leads again", () => {
