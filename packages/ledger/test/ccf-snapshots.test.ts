@@ -41,7 +41,7 @@ describe.each(CCF_SNAPSHOTS)("outside data: %s %s", (service, name) => {
     );
     const maps = [...(privateMaps ?? []), ...publicMaps].reverse();
     const shuffled = maps.map((map) => ({ ...map, entries: map.entries.toReversed() }));
-    const again = encodeSnapshot(suite, secrets, { seqno, leaf, viewHistory, maps: shuffled });
+    const again = encodeSnapshot(suite, secrets, { seqno, leaf, viewHistory, maps: shuffled, sealing: 1 });
     expect(equalBytes(again.bytes, file.subarray(0, entryBytes))).toBe(true);
     expect(again.digest).toEqual(digest);
   });

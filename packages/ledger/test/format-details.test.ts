@@ -84,7 +84,7 @@ function resigned(entry: DecodedEntry, sig: Uint8Array): DecodedEntry {
 
 describe("the authenticated data", () => {
   test("is the whole public domain and nothing else", () => {
-    const { bytes } = createLedger().append({ view: V2, writeSet: put("key", "value") });
+    const { bytes } = createLedger().append({ view: V2, writeSet: put("key", "value"), sealing: 1 });
     const tag = bytes.subarray(TAG_OFFSET, IV_OFFSET);
     const iv = bytes.subarray(IV_OFFSET, PUBLIC_LENGTH_OFFSET);
     const publicBytes = Number(new DataView(bytes.buffer, bytes.byteOffset).getBigUint64(PUBLIC_LENGTH_OFFSET, true));
@@ -286,7 +286,7 @@ describe("a ledger", () => {
     byHand(domain(0, 2, u64(0)), 2);
     sign(ledger);
     const evidence = decode({
-      bytes: encodeEntry(suite, secrets, { view: V2, seqno: seqno(4), writeSet: put("a", "b") }),
+      bytes: encodeEntry(suite, secrets, { view: V2, seqno: seqno(4), writeSet: put("a", "b"), sealing: 1 }),
     });
     byHand(domain(3, 4, evidence.commitEvidenceDigest ?? new Uint8Array(0), u64(0)), 4);
     signBoth(ledger);

@@ -2,8 +2,10 @@
  * Copies what is new in a node's ledger to a backup, and verifies what it wrote. The node may run
  * meanwhile, and so may other backups to the same place.
  */
+
 import type { CryptoSuite } from "@sealane/crypto";
 import { errorCode, errorMessage, formatTxId, type Seqno, type TxId } from "@sealane/wire";
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
 import { orderChunks } from "../chunks/chunk-walk.js";
 import { holding, type LedgerFile, type LedgerSource } from "../chunks/ledger-source.js";
 import { LedgerError } from "../errors.js";
@@ -65,6 +67,8 @@ export interface BackedUp {
   readonly warnings?: readonly string[];
 }
 
+const KNOWN: Known<BackupOptions> = { suite: ANY, serviceCertificate: ANY, snapshotsKept: ANY, dryRun: FLAG };
+
 /**
  * Brings a backup up to date. The first run copies everything, and later ones what is new.
  * @throws {LedgerError} `other-service` if the place belongs to another service, `gap` if the node
@@ -75,6 +79,7 @@ export interface BackedUp {
  * const { last } = await backUp(source, backupDirectory("/mnt/backup"), { suite, serviceCertificate });
  */
 export async function backUp(source: BackupSource, place: BackupPlace, options: BackupOptions): Promise<BackedUp> {
+  checkOptions("backUp", options, KNOWN);
   // A busy node removes its snapshots sooner than a long run reaches them.
   return holding(source.snapshots, async (snapshots) => {
     for (let attempt = 1; ; attempt++) {

@@ -18,7 +18,8 @@ import { restoreLedger } from "./restore.js";
 import { planRestore } from "./restore-plan.js";
 import { restoreSource } from "./restore-source.js";
 
-const options = { suite, serviceCertificate: servicePem, secrets };
+const keyless = { suite, serviceCertificate: servicePem };
+const options = { ...keyless, secrets };
 /** The files at each step, the last signature in them, and the last one that is durable. */
 const moments: { files: Map<string, Uint8Array>; signed: number; durable: number }[] = [];
 let finalFiles: Map<string, Uint8Array>;
@@ -112,13 +113,13 @@ test("a restore gets every signed entry from the files of a node, at whichever s
 test("a backup gets every committed entry, also before the node has renamed its chunks", async () => {
   for (const { files, durable } of moments) {
     const place = backupDirectory("place", new MemoryDisk());
-    expect((await backUp(sourceOn(diskWith(files), durable), place, options)).last?.seqno).toBe(durable);
+    expect((await backUp(sourceOn(diskWith(files), durable), place, keyless)).last?.seqno).toBe(durable);
     for (const file of await backupContents(place).ledger.files())
       if (file.name.endsWith(".committed"))
         expect(hex(await file.read(0, file.size))).toBe(hex(finalFiles.get(file.name)));
 
     const later = sourceOn(diskWith(finalFiles), durable);
-    expect((await backUp(later, place, options)).last?.seqno).toBe(moments.at(-1).durable);
+    expect((await backUp(later, place, keyless)).last?.seqno).toBe(moments.at(-1).durable);
   }
 });
 
@@ -143,7 +144,7 @@ test.each([
     const damaged = new Map([[name, new Uint8Array(damage(finalFiles.get(committed), offset))]]);
     const disk = diskWith(damaged.set("ledger_5", new Uint8Array(8)));
     await expect(restoreSource(backupDirectory("node", disk))).rejects.toThrow(LedgerError);
-    await expect(backUp(sourceOn(disk, 4), backupDirectory("place", disk), options)).rejects.toThrow(LedgerError);
+    await expect(backUp(sourceOn(disk, 4), backupDirectory("place", disk), keyless)).rejects.toThrow(LedgerError);
   }
 });
 

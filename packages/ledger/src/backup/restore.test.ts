@@ -24,7 +24,7 @@ let nodeFiles: Map<string, Uint8Array>;
 beforeAll(async () => {
   const source = await startNode();
   for (const count of [1, 1, 3, 25, 2, 1, 4]) await source.write(count);
-  await backUp(source, place, options);
+  await backUp(source, place, { ...options, secrets: undefined });
   for await (const entry of entriesFrom(source.ledger, 1)) {
     if (!decode(entry).isSignature) writes.push(entry.seqno);
   }

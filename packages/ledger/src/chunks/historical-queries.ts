@@ -7,8 +7,10 @@
  * each entry. But only `verifyLedger` or a receipt proves that an entry belongs to the signed
  * ledger.
  */
+
 import type { CryptoSuite } from "@sealane/crypto";
 import { equalBytes, type Seqno, seqno, type TxId, type View } from "@sealane/wire";
+import { ANY, checkOptions, FLAG, type Known } from "@sealane/wire/internal";
 import { type DecodedEntry, decodeEntry } from "../entry/decode-entry.js";
 import type { LedgerSecrets } from "../entry/ledger-secrets.js";
 import { isPublicMap } from "../entry/order.js";
@@ -50,6 +52,10 @@ export interface KeyChange {
   readonly value: Uint8Array | undefined;
 }
 
+const OF_QUERY: Known<QueryOptions> = { suite: ANY, secrets: ANY, signal: ANY };
+
+const OF_RANGE: Known<RangeOptions> = { ...OF_QUERY, from: ANY, to: ANY, newestFirst: FLAG, batchBytes: ANY };
+
 /**
  * Finds the entry of one transaction. It may not be committed yet.
  * @returns `undefined` if another view wrote that seqno: the transaction was rolled back.
@@ -62,6 +68,7 @@ export async function findTransaction(
   txId: TxId,
   options: QueryOptions,
 ): Promise<DecodedEntry | undefined> {
+  checkOptions("findTransaction", options, OF_QUERY);
   const { suite, secrets, signal } = options;
   const [bytes] = await abortable(() => reader.read(txId.seqno, txId.seqno), signal);
   const entry = decodeAt(suite, secrets, bytes, txId.seqno);
@@ -81,6 +88,7 @@ export async function* queryEntries(
   reader: EntryReader,
   options: RangeOptions,
 ): AsyncGenerator<DecodedEntry, void, undefined> {
+  checkOptions("queryEntries", options, OF_RANGE);
   const { suite, secrets, from = reader.firstSeqno, to = reader.committedSeqno, signal } = options;
   const { newestFirst = false, batchBytes = BATCH_BYTES_DEFAULT } = options;
   const read: ReadBatch = (first, last) => abortable(() => reader.read(seqno(first), seqno(last), batchBytes), signal);
@@ -108,6 +116,7 @@ export async function* queryKey(
   key: Uint8Array,
   options: RangeOptions,
 ): AsyncGenerator<KeyChange, void, undefined> {
+  checkOptions("queryKey", options, OF_RANGE);
   const isPublic = isPublicMap(map);
   if (!isPublic && options.secrets === undefined)
     throw new LedgerError("no-secret", `map ${map} is private: pass the ledger secrets`);

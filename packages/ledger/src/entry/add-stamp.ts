@@ -44,7 +44,7 @@ export function addStamp(
   entry: Written,
   now: number,
 ): { readonly writeSet: WriteSet; readonly commitment: Uint8Array } {
-  const { writeSet, commitment } = stampFor(1, suite, secrets, state, entry, now);
+  const { writeSet, commitment } = stampFor(2, suite, secrets, state, entry, now);
   return { writeSet, commitment };
 }
 

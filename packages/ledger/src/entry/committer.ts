@@ -15,11 +15,11 @@ import {
   rootOf,
   SALT_BYTES,
 } from "@sealane/verify/parts";
-import { type TxId, utf8, type WriteSet } from "@sealane/wire";
+import { formatTxId, type TxId, utf8, type WriteSet } from "@sealane/wire";
 import { DIGEST_BYTES } from "../limits.js";
 import { FieldWriter } from "./field-writer.js";
 import { bytesOfName } from "./map-names.js";
-import { STAMP_SALT_BYTES, type Stamped } from "./stamp.js";
+import { STAMP_SALT_BYTES, type Stamped, type Written } from "./stamp.js";
 
 const SALT_SECRET_LABEL = utf8("sealane salts");
 const STAMP_SECRET_LABEL = utf8("sealane stamps");
@@ -93,6 +93,15 @@ export class Committer {
     const salt = this.#suite.sha256(written).subarray(0, STAMP_SALT_BYTES);
     written.fill(0);
     return salt;
+  }
+
+  /**
+   * The digits of the commit evidence in version 3 of the sealing. A receipt shows them, so they
+   * also depend on the id. Otherwise they would tell which entries have equal changes.
+   * @internal
+   */
+  evidenceOf(entry: Written): Uint8Array {
+    return this.#suite.hmacSha256(this.saltOf(entry.writeSet), utf8(formatTxId(entry)));
   }
 
   /** @returns 32 bytes. */

@@ -17,7 +17,7 @@ const mixed: WriteSet = [
 ];
 
 function encode(writeSet: WriteSet, more: { flags?: number; claimsDigest?: Uint8Array } = {}): Uint8Array {
-  return encodeEntry(suite, secrets, { view: V, seqno: S, writeSet, ...more });
+  return encodeEntry(suite, secrets, { view: V, seqno: S, writeSet, sealing: 1, ...more });
 }
 
 const decodeCode = (bytes: Uint8Array) => codeOf(() => decodeEntry(suite, secrets, bytes));

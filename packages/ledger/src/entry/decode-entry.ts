@@ -17,6 +17,7 @@ import { type EntryFrame, type EntryType, readFrame } from "./entry-frame.js";
 import { leafHash } from "./leaf-hash.js";
 import type { LedgerSecrets } from "./ledger-secrets.js";
 import { mergeDomains } from "./order.js";
+import type { Sealing } from "./sealing.js";
 import { type CoseOnlyRecord, readSignature, type SignatureRecord } from "./signature-record.js";
 import { timeOf } from "./stamp.js";
 
@@ -26,6 +27,8 @@ export interface DecodedEntry {
   readonly view: View;
   readonly flags: number;
   readonly entryType: EntryType;
+  /** The version of the sealing (docs/spec/ledger.md §4). */
+  readonly sealing: Sealing;
   /** Keys and values share the memory of `bytes`. */
   readonly publicMaps: WriteSet;
   /** Freshly decrypted. `undefined` without secrets. */
@@ -120,7 +123,9 @@ function decode(
   if (publicMaps.length === 0 && privateBytes === 0) throw new LedgerError("bad-map", "the entry has no changes");
   const privateDomain = secrets === undefined ? undefined : open(suite, secrets, frame, bytes);
   const privateMaps = privateDomain === undefined ? undefined : decodeMaps(new Reader(privateDomain), "private");
-  if (secrets !== undefined && timeOf(privateMaps ?? NO_MAPS) === undefined) checkEvidence(suite, secrets, frame);
+  const writeSet = mergeDomains(publicMaps, privateMaps ?? NO_MAPS);
+  if (secrets !== undefined && timeOf(privateMaps ?? NO_MAPS) === undefined)
+    checkEvidence(suite, secrets, frame, writeSet);
   const signed = readSignature(suite, publicMaps, privateBytes);
   const [signature, coseOnly] = signed === undefined || "node" in signed ? [signed] : [undefined, signed];
   if (signed === undefined) checkEndsNoChunk(flags);
@@ -133,11 +138,12 @@ function decode(
     view: frame.view,
     flags,
     entryType: frame.entryType,
+    sealing: frame.sealing,
     publicMaps,
     privateMaps,
     privateDomain,
     privateBytes,
-    writeSet: mergeDomains(publicMaps, privateMaps ?? []),
+    writeSet,
     claimsDigest,
     commitEvidenceDigest,
     writeSetDigest,
@@ -170,10 +176,12 @@ function open(suite: CryptoSuite, secrets: LedgerSecrets, frame: EntryFrame, byt
   return plaintext;
 }
 
-function checkEvidence(suite: CryptoSuite, secrets: LedgerSecrets, frame: EntryFrame): void {
-  const { commitEvidenceDigest } = frame;
+function checkEvidence(suite: CryptoSuite, secrets: LedgerSecrets, frame: EntryFrame, writeSet: WriteSet): void {
+  const { view, seqno, sealing, commitEvidenceDigest } = frame;
   if (commitEvidenceDigest === undefined) return;
-  if (!equalBytes(secrets.keysFor(suite, frame.seqno).evidence.digest(frame), commitEvidenceDigest))
+  const { evidence, committer } = secrets.keysFor(suite, seqno);
+  const digits = sealing === 3 ? committer.evidenceOf({ view, seqno, writeSet }) : undefined;
+  if (!equalBytes(evidence.digest(frame, digits), commitEvidenceDigest))
     throw new LedgerError("bad-evidence", "the ledger secret gives another commit evidence digest");
 }
 

@@ -31,6 +31,7 @@ import { commitmentOf, type LedgerSecrets } from "./ledger-secrets.js";
 import { bytesOfName } from "./map-names.js";
 import { checkChanges, checkKeyOrder, checkMapName, isPublicMap } from "./order.js";
 import { reservedFor, type Sealing } from "./sealing.js";
+import { readStamp } from "./stamp.js";
 
 const VERSION = 1;
 const ENTRY_TYPE = 4;
@@ -53,7 +54,10 @@ export interface EntryInput {
   readonly claimsDigest?: Uint8Array | undefined;
   /** What `addStamp` has returned with the write set. It saves computing it again. */
   readonly commitment?: Uint8Array | undefined;
-  /** @internal Default 1. With private maps, only `stampFor` may choose 2. */
+  /**
+   * By default no nonce repeats (docs/spec/ledger.md §4.1). 1 is CCF's sealing, whose nonce is the
+   * transaction id. With it, two entries with the same id and secret reveal each other's text.
+   */
   readonly sealing?: Sealing | undefined;
 }
 
@@ -75,9 +79,7 @@ export interface EntryDigests {
 }
 
 /**
- * Encodes one entry and encrypts it with the ledger secret of its seqno. View and seqno are the
- * nonce. Never encode two different entries with the same view, seqno and secret: an attacker could
- * then read and forge them.
+ * Encodes one entry and encrypts it with the ledger secret of its seqno.
  * @returns Freshly allocated.
  * @throws {LedgerError} `too-large`, `bad-map`, `no-secret`.
  * @throws {RangeError} when a number or length is out of range.
@@ -135,9 +137,9 @@ export function writeEntry(
 ): EntryDigests {
   const { input, publicBytes, names } = plan;
   if (target.length !== plan.bytes) throw new RangeError(`the entry needs ${plan.bytes} bytes, got ${target.length}`);
-  const { view, seqno, writeSet, claimsDigest = NO_CLAIMS, sealing = 1 } = input;
+  const { view, seqno, writeSet, claimsDigest = NO_CLAIMS, sealing = safeSealing(input) } = input;
   const { ciphers, evidence, committer } = secrets.keysFor(suite, seqno);
-  const evidenceDigest = evidence.digest(input, input.commitment ?? commitmentOf(committer, input));
+  const evidenceDigest = evidence.digest(input, input.commitment ?? commitmentOf(committer, input, sealing));
 
   const put = new FieldWriter(target);
   put.u8(VERSION);
@@ -171,6 +173,14 @@ export function writeEntry(
 
   const writeSetDigest = suite.sha256(target);
   return { writeSetDigest, leaf: leafHash(suite, writeSetDigest, evidenceDigest, claimsDigest) };
+}
+
+/** The version in which the nonce of this entry depends on all of its text. */
+function safeSealing(input: EntryInput): Sealing {
+  const stamped = readStamp(input);
+  if (stamped === undefined && input.commitment === undefined) return 3;
+  if (stamped?.salt !== undefined) return 2;
+  throw new RangeError("the stamp of this entry has no salt, so its nonce could repeat. Stamp it with addStamp");
 }
 
 function checkInput({ view, seqno, writeSet, flags = 0, claimsDigest }: EntryInput): void {

@@ -144,7 +144,7 @@ describe("encodeEntry", () => {
   });
 
   test("leaves no plaintext behind if encryption fails", () => {
-    const plan = planEntry({ ...input, writeSet: put("k", "private value") });
+    const plan = planEntry({ ...input, writeSet: put("k", "private value"), sealing: 1 });
     const target = new Uint8Array(plan.bytes);
     const broken = {
       keysFor: () => ({

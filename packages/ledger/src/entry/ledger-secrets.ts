@@ -7,7 +7,7 @@ import { type Seqno, seqno, type TxId, type WriteSet } from "@sealane/wire";
 import { LedgerError } from "../errors.js";
 import { EvidenceMaker } from "./commit-evidence.js";
 import { Committer } from "./committer.js";
-import { EntryCiphers } from "./sealing.js";
+import { EntryCiphers, type Sealing } from "./sealing.js";
 import { keptCommitment, readStamp, type Written } from "./stamp.js";
 
 const SECRET_BYTES = 32;
@@ -146,22 +146,23 @@ export class LedgerSecrets {
 /**
  * Makes the commit evidence of a transaction (docs/spec/ledger.md §5). Nobody can make this text
  * without the ledger secret. The service reveals the text once the transaction is committed.
- * @param entry - The decoded entry. Its id is enough only if the entry has no stamp.
+ * @param entry - The decoded entry. Its id is enough only for an entry as CCF writes it.
  * @returns `ce:<view>.<seqno>:<64 hex digits>`.
  * @throws {LedgerError} `no-secret`.
  */
 export function commitEvidence(
   suite: CryptoSuite,
   secrets: LedgerSecrets,
-  entry: TxId & { readonly writeSet?: WriteSet },
+  entry: TxId & { readonly writeSet?: WriteSet; readonly sealing?: Sealing },
 ): string {
-  const { view, seqno, writeSet = [] } = entry;
+  const { view, seqno, writeSet = [], sealing = 1 } = entry;
   const { evidence, committer } = secrets.keysFor(suite, seqno);
-  return evidence.text(entry, commitmentOf(committer, { view, seqno, writeSet }));
+  return evidence.text(entry, commitmentOf(committer, { view, seqno, writeSet }, sealing));
 }
 
-/** @returns undefined if the entry has no stamp. */
-export function commitmentOf(committer: Committer, entry: Written): Uint8Array | undefined {
+/** @returns undefined if the commit evidence follows from the id alone. */
+export function commitmentOf(committer: Committer, entry: Written, sealing: Sealing): Uint8Array | undefined {
+  if (sealing === 3) return committer.evidenceOf(entry);
   const kept = keptCommitment(entry.writeSet);
   if (kept !== undefined) return kept;
   const stamped = readStamp(entry);

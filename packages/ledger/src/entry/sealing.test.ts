@@ -5,12 +5,14 @@ import { describe, expect, it } from "vitest";
 import { secrets, suite } from "../../test/fixture.js";
 import { MapsState } from "../../test/stamped.js";
 import { flip } from "../../test/state.js";
+import { Ledger } from "../log/ledger.js";
 import { decodeSnapshot, readSnapshot } from "../snapshot/decode-snapshot.js";
 import { encodeSnapshot } from "../snapshot/encode-snapshot.js";
 import { StampAudit } from "../verify/stamp-audit.js";
-import { stampFor } from "./add-stamp.js";
+import { addStamp, stampFor } from "./add-stamp.js";
 import { decodeEntry } from "./decode-entry.js";
 import { encodeEntry } from "./encode-entry.js";
+import { commitEvidence } from "./ledger-secrets.js";
 import { readStamp } from "./stamp.js";
 
 const SECRET = secrets.keyFor(seqno(1)).key;
@@ -97,6 +99,57 @@ describe("an entry with version 2 of the sealing", () => {
       }),
       { numRuns: 300 },
     );
+  });
+});
+
+describe("with its defaults, a ledger that was put back to an older copy", () => {
+  const TEXTS = ["AAAAAAAAAAAA", "salary=91000"];
+  const txId = { view: view(3), seqno: seqno(1) };
+  const append = (entry) => new Ledger({ suite, secrets }).append({ view: txId.view, ...entry }).bytes;
+  /** What somebody learns who has both files, and knows the first text. */
+  const reveals = ([first, second]) =>
+    Buffer.from(first.map((byte, at) => byte ^ second[at] ^ 0x41)).includes(TEXTS[1]);
+  const snapshotOf = (text, more) => {
+    const maps = [{ name: "notes", changedAt: 1, entries: [{ key: utf8("key"), value: utf8(text), writtenAt: 1 }] }];
+    return encodeSnapshot(suite, secrets, {
+      seqno: seqno(2),
+      leaf: sha256(utf8(text)),
+      viewHistory: [1],
+      maps,
+      ...more,
+    }).bytes;
+  };
+
+  it.each([
+    ["an entry", (text, more) => append({ writeSet: [mapOf("notes", text)], ...more })],
+    [
+      "an entry with a stamp",
+      (text, more) => {
+        const entry = { ...txId, writeSet: [mapOf("notes", text)] };
+        return append({ ...addStamp(suite, secrets, new MapsState(), entry, 1_000), ...more });
+      },
+    ],
+    ["a snapshot", snapshotOf],
+  ])("reveals nothing of %s, which it would with CCF's sealing", (_, seal) => {
+    expect(reveals(TEXTS.map((text) => seal(text)))).toBe(false);
+    expect(reveals(TEXTS.map((text) => seal(text, { sealing: 1 })))).toBe(true);
+  });
+
+  it("opens as the specification says, and has commit evidence that fits", () => {
+    const map = mapOf("notes", TEXTS[1]);
+    const bytes = append({ writeSet: [map] });
+    expect(opened(bytes, hmac(utf8("sealane entries"), u64(0)), nonceOfEntry).includes(TEXTS[1])).toBe(true);
+    const bare = [blob(utf8("notes")), u64(1), ...map.writes[0].map(blob), u64(0)];
+    const salt = sha256(hmac(utf8("sealane stamps")), ...bare).subarray(0, 16);
+    const evidence = `ce:3.1:${createHmac("sha256", salt).update("3.1").digest("hex")}`;
+    const entry = decodeEntry(suite, secrets, bytes);
+    expect(commitEvidence(suite, secrets, entry)).toBe(evidence);
+    expect(hex(entry.commitEvidenceDigest)).toBe(hex(sha256(utf8(evidence))));
+  });
+
+  it("refuses a stamp without a salt", () => {
+    const { writeSet } = stampFor(1, suite, secrets, new MapsState(), { ...txId, writeSet: [mapOf("notes", "")] }, 1);
+    expect(() => append({ writeSet })).toThrow("no salt");
   });
 });
 

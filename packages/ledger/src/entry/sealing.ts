@@ -14,6 +14,9 @@
  * - The key of a snapshot depends on the leaf of its signature entry. That leaf covers all earlier
  *   entries, and those decide every byte of the snapshot.
  *
+ * Version 3 is version 2 for an entry without a stamp. Its commit evidence is a keyed hash of the
+ * plaintext, and so takes the place of the salt. Nodes stamp their entries, and never write it.
+ *
  * The field that CCF reserves names the version. So the layout stays the same, and every reader of
  * the public domain keeps working.
  */
@@ -22,11 +25,11 @@ import { concatBytes, utf8 } from "@sealane/wire";
 import { IV_BYTES, IV_OFFSET, PUBLIC_LENGTH_OFFSET } from "../limits.js";
 import { FieldWriter } from "./field-writer.js";
 
-export type Sealing = 1 | 2;
+export type Sealing = 1 | 2 | 3;
 
 export const RESERVED_BYTES = 8;
 /** CCF once wrote an earlier seqno here, or a negative number. This is above 5 × 10¹³. */
-const RESERVED = { 1: new Uint8Array(RESERVED_BYTES), 2: utf8("seal 2\0\0") } as const;
+const RESERVED = { 1: new Uint8Array(RESERVED_BYTES), 2: utf8("seal 2\0\0"), 3: utf8("seal 3\0\0") } as const;
 
 const ENTRIES_LABEL = utf8("sealane entries");
 const SNAPSHOTS_LABEL = utf8("sealane snapshots");
@@ -43,8 +46,13 @@ export function reservedFor(sealing: Sealing): Uint8Array {
 
 /** @param offset - Where the reserved field begins. */
 export function sealingAt(bytes: Uint8Array, offset: number): Sealing {
-  for (let index = 0; index < RESERVED_BYTES; index++) if (bytes[offset + index] !== RESERVED[2][index]) return 1;
-  return 2;
+  if (isAt(bytes, offset, RESERVED[2])) return 2;
+  return isAt(bytes, offset, RESERVED[3]) ? 3 : 1;
+}
+
+function isAt(bytes: Uint8Array, offset: number, reserved: Uint8Array): boolean {
+  for (let index = 0; index < RESERVED_BYTES; index++) if (bytes[offset + index] !== reserved[index]) return false;
+  return true;
 }
 
 /** Gives the keys and nonces of all entries under one ledger secret. */
@@ -84,7 +92,7 @@ export class EntryCiphers {
 
 /**
  * @param leaf - The leaf of the signature entry at which the snapshot is taken.
- * @returns The key of a snapshot. Its nonce is its IV in both versions.
+ * @returns The key of a snapshot. Its nonce is its IV in every version.
  */
 export function snapshotKey(suite: CryptoSuite, secret: Uint8Array, sealing: Sealing, leaf: Uint8Array): Uint8Array {
   return sealing === 1 ? secret : suite.hmacSha256(secret, concatBytes(SNAPSHOTS_LABEL, leaf));

@@ -1,7 +1,13 @@
 /** Opens a ledger directory on the local disk. */
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import type { Disk } from "./disk.js";
 import { nodeDisk } from "./node-disk.js";
 import { type OpenedLedger, type OpenLedgerOptions, openLedgerOn } from "./open-ledger.js";
+
+const KNOWN: Known<OpenLedgerOptions & { disk: Disk }> = {
+  ...{ durable: ANY, isIntact: ANY, snapshot: ANY, neededFrom: ANY, queueBytesMax: ANY, tailBytesMax: ANY },
+  ...{ disk: ANY },
+};
 
 /**
  * Calls `openLedgerOn` with the local disk.
@@ -14,9 +20,11 @@ import { type OpenedLedger, type OpenLedgerOptions, openLedgerOn } from "./open-
  * const { storage, entries } = await openLedger("data/ledger");
  * for await (const bytes of entries) ledger.appendReplicated(decodeEntry(suite, secrets, bytes));
  */
-export function openLedger(
+export async function openLedger(
   directory: string,
-  { disk = nodeDisk, ...options }: OpenLedgerOptions & { readonly disk?: Disk } = {},
+  options: OpenLedgerOptions & { readonly disk?: Disk } = {},
 ): Promise<OpenedLedger> {
-  return openLedgerOn(disk, directory, options);
+  checkOptions("openLedger", options, KNOWN);
+  const { disk = nodeDisk, ...others } = options;
+  return openLedgerOn(disk, directory, others);
 }

@@ -9,6 +9,7 @@
  */
 import { type CryptoSuite, type KeyPair, signatureToDer } from "@sealane/crypto";
 import { type NodeId, type Seqno, seqno, type View, type WriteSet } from "@sealane/wire";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { type ServiceSigner, signCose } from "../cose/sign-cose.js";
 import { type CertificateLookup, type ServiceLookup, SignatureChecker } from "../entry/check-signature.js";
 import { type DecodedEntry, refuseCoseOnly } from "../entry/decode-entry.js";
@@ -51,6 +52,11 @@ export interface LedgerOptions {
   readonly base?: LedgerBase;
 }
 
+const KNOWN: Known<LedgerOptions> = {
+  ...{ suite: ANY, secrets: ANY, nodeCertificate: ANY, serviceCertificate: ANY },
+  ...{ chunkBytes: ANY, retainBytes: ANY, base: ANY },
+};
+
 /** One entry in the ledger. */
 export interface LedgerEntry {
   readonly seqno: Seqno;
@@ -77,9 +83,9 @@ export interface SignatureEntry extends LedgerEntry {
  * Appends entries, and keeps the Merkle tree over them. To continue a ledger on disk, pass each of
  * `openLedger(directory).entries` through `decodeEntry` to `appendReplicated`.
  *
- * It seals as CCF does, with the transaction id as the nonce. So after a rollback, new entries need
- * a higher view. If your program's files can be put back to an older copy, add a new ledger secret
- * at each start. Nodes and embedded ledgers need none (docs/spec/ledger.md §4.1).
+ * The nonce of an entry follows from its text. So none repeats, even if your program's files are
+ * put back to an older copy (docs/spec/ledger.md §4.1). After a rollback, new entries need a higher
+ * view.
  * @example
  * const ledger = new Ledger({ suite, secrets, nodeCertificate: (id) => certificates.get(id) });
  * ledger.append({ view: view(2), writeSet });
@@ -110,6 +116,7 @@ export class Ledger {
    * @throws {LedgerError} `bad-tree` when `base` is invalid.
    */
   constructor(options: LedgerOptions) {
+    checkOptions("Ledger", options, KNOWN);
     const { suite, secrets, nodeCertificate, serviceCertificate, chunkBytes, base } = options;
     const { retainBytes = RETAIN_BYTES_DEFAULT } = options;
     if (!(retainBytes >= 0)) throw new RangeError(`retainBytes must not be negative: ${retainBytes}`);
@@ -218,7 +225,7 @@ export class Ledger {
     readonly certificatePem: string;
     readonly endsChunk?: boolean;
     readonly service?: ServiceSigner;
-    /** @internal Default 1. */
+    /** 1 is CCF's sealing, as in `append`. */
     readonly sealing?: Sealing;
     /** @internal Names `committedSeqno`, by which a scan tells a hole from a torn write. */
     readonly namesCommit?: boolean;
@@ -243,7 +250,7 @@ export class Ledger {
       committed: input.namesCommit ? { view: this.#views.viewAt(committed), seqno: committed } : undefined,
       ...(input.service === undefined ? {} : { cose: signCose(this.#suite, input.service, txId, root) }),
     });
-    const entry = { view: input.view, seqno: next, writeSet, flags, sealing: input.sealing };
+    const entry = { view: input.view, seqno: next, writeSet, flags, sealing: input.sealing ?? 2 };
     return Object.assign(this.#write(entry, true), { writeSet });
   }
 

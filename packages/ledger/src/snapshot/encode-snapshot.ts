@@ -53,7 +53,7 @@ export interface SnapshotInput {
   readonly maps: Iterable<SnapshotMapState>;
   /** Is called when nobody will read the maps any more. */
   release?(): void;
-  /** @internal That of the signature entry. Default 1. */
+  /** That of the signature entry. Default 2. With 1, which is CCF's, the nonce is the seqno. */
   readonly sealing?: Sealing | undefined;
 }
 
@@ -172,7 +172,7 @@ function* encodedSteps(
   sorting: Steps<SortedMap[]>,
 ): Generator<Uint8Array | undefined, SnapshotDigest, undefined> {
   checkInput(input);
-  const { seqno, leaf, sealing: version = 1 } = input;
+  const { seqno, leaf, sealing: version = 2 } = input;
   const key = snapshotKey(suite, secrets.keyFor(seqno).key, version, leaf);
   const maps = inOrder(yield* sorting);
   const publicPart = new Domain(publicHeader(input));
@@ -265,7 +265,7 @@ function entryStart(total: number, tag: Uint8Array, iv: Uint8Array, publicBytes:
   return put.target;
 }
 
-function publicHeader({ seqno, leaf, viewHistory, sealing = 1 }: Start): Uint8Array {
+function publicHeader({ seqno, leaf, viewHistory, sealing = 2 }: Start): Uint8Array {
   const put = new FieldWriter(new Uint8Array(PUBLIC_HEADER_BYTES + 8 * viewHistory.length));
   put.u8(SNAPSHOT_TYPE);
   put.u64(seqno);

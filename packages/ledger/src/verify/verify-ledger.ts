@@ -20,6 +20,7 @@
  * cannot check whether their signers were allowed to sign, because that is in the archived entries.
  */
 
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
 import { type ChunkFile, orderChunks } from "../chunks/chunk-walk.js";
 import { holding, type LedgerSource } from "../chunks/ledger-source.js";
 import { readHooks, type WalkHooks } from "../deprecated/walk-hooks.js";
@@ -28,6 +29,15 @@ import { LedgerError, type VerifyErrorCode } from "../errors.js";
 import { SnapshotAudit } from "./snapshot-audit.js";
 import type { LedgerRefused, VerifiedEntry, VerifyOptions, VerifyResult } from "./verification.js";
 import { VerifierWalk } from "./verifier-walk.js";
+
+const KNOWN: Known<VerifyOptions> = {
+  suite: ANY,
+  secrets: ANY,
+  serviceCertificate: ANY,
+  snapshots: ANY,
+  after: ANY,
+  watcher: ANY,
+};
 
 /**
  * Verifies a whole ledger.
@@ -43,6 +53,7 @@ export async function verifyLedger(
   options: VerifyOptions,
   checker: SignatureChecker | WalkHooks = new SignatureChecker(options.suite),
 ): Promise<VerifyResult> {
+  checkOptions("verifyLedger", options, KNOWN);
   return holding(options.snapshots, async (snapshots) => {
     const walk = walkLedger(source, { ...options, snapshots }, checker, false);
     for (;;) {

@@ -36,6 +36,7 @@ export const FORMATS = {
   entry: { name: "entry/1", number: "VERSION in packages/ledger/src/entry/encode-entry.ts" },
   snapshot: { name: "snapshot/1", number: "VERSION in packages/ledger/src/snapshot/encode-snapshot.ts" },
   sealing: { name: "sealing/2", number: "RESERVED in packages/ledger/src/entry/sealing.ts" },
+  unstampedSealing: { name: "sealing/3", number: "RESERVED in packages/ledger/src/entry/sealing.ts" },
   receiptLink: { name: "receipt-link/1", number: "VERSION in packages/receipt/src/link.ts" },
 } as const satisfies Record<string, Format>;
 

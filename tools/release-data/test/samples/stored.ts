@@ -19,9 +19,15 @@ export function storedSamples(): readonly Sample[] {
 
   const writeSet = names.map((name) => ({ name, writes: [[key, value] as const], removes: [utf8("old")] }));
   const claimsDigest = filled(32, 0xd1);
-  const transaction = ledger.append({ view: view(7), writeSet, claimsDigest });
+  const transaction = ledger.append({ view: view(7), writeSet, claimsDigest, sealing: 1 });
   const certificatePem = pemEncode("CERTIFICATE", alice.certificate);
-  const signature = ledger.appendSignature({ view: view(7), nodeId: alice.id, keyPair: alice.keyPair, certificatePem });
+  const signature = ledger.appendSignature({
+    view: view(7),
+    nodeId: alice.id,
+    keyPair: alice.keyPair,
+    certificatePem,
+    sealing: 1,
+  });
 
   const empty = { get: () => undefined, versionOf: () => undefined, size: () => 0, changedAt: () => 0 };
   const stamped = stampFor(2, suite, secrets, empty, { view: view(7), seqno: seqno(3), writeSet }, 1_000);
@@ -48,7 +54,7 @@ export function storedSamples(): readonly Sample[] {
       format: FORMATS.snapshot,
       name: "state",
       value: { seqno: 2, privateMaps: maps.slice(0, 1), publicMaps: maps.slice(1) },
-      encoded: encodeSnapshot(suite, secrets, { ...start, maps }).bytes,
+      encoded: encodeSnapshot(suite, secrets, { ...start, maps, sealing: 1 }).bytes,
       decode: (bytes) => decodeSnapshot(suite, secrets, bytes),
     },
     {
@@ -56,6 +62,13 @@ export function storedSamples(): readonly Sample[] {
       name: "transaction",
       value: { view: 7, seqno: 3, writeSet: stamped.writeSet },
       encoded: ledger.append({ view: view(7), ...stamped }).bytes,
+      decode: (bytes) => decodeEntry(suite, secrets, bytes),
+    },
+    {
+      format: FORMATS.unstampedSealing,
+      name: "transaction",
+      value: { view: 7, seqno: 4, writeSet },
+      encoded: ledger.append({ view: view(7), writeSet }).bytes,
       decode: (bytes) => decodeEntry(suite, secrets, bytes),
     },
     {

@@ -12,8 +12,7 @@ import { formatsWrittenIn } from "./tables.js";
 export interface Stamped {
   readonly writeSet: WriteSet;
   readonly commitment?: Uint8Array;
-  /** @internal */
-  readonly sealing?: Sealing;
+  readonly sealing: Sealing;
 }
 
 /**
@@ -31,5 +30,5 @@ export function withStamp(
   const { seqno, writeSet } = entry;
   const formats = (): number => (seqno === 1 ? (formatsWrittenIn(writeSet)?.formats ?? 0) : formatsIn(state));
   const hasStamps = state.size(STAMP_TABLE) > 0 || formats() >= FORMATS_WITH_STAMPS;
-  return hasStamps ? stampFor(sealing, suite, secrets, state, entry, now) : entry;
+  return hasStamps ? stampFor(sealing, suite, secrets, state, entry, now) : { writeSet, sealing: 1 };
 }
