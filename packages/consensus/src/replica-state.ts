@@ -150,7 +150,8 @@ export class ReplicaState<E extends Entry> {
 
   /**
    * A signature follows a reconfiguration that is not committed. The acknowledgement of it may help
-   * to commit that, so a node that later loses the signature must know (docs/spec/consensus.md §9.11).
+   * to commit that, so a node that later loses the signature must know (docs/spec/consensus.md
+   * §9.11).
    */
   noteSignature(signature: TxId): void {
     const { reconfiguredBy } = this.#hardState;

@@ -5,10 +5,10 @@
 import { readFileSync } from "node:fs";
 import process from "node:process";
 import { safeLines } from "@sealane/wire";
-import { userShell } from "@sealane/wire/internal";
+import { ANY, checkOptions, userShell } from "@sealane/wire/internal";
 import { test } from "vitest";
 import { saveFailure } from "./files.js";
-import { type FailureSearch, findFailure } from "./simulation/find-failure.js";
+import { type FailureSearch, findFailure, OF_SEARCH } from "./simulation/find-failure.js";
 
 export type {
   FailureSearch,
@@ -39,9 +39,11 @@ export function simulationTest<Input, Output, State>(
   name: string,
   options: SimulationTestOptions<Input, Output, State>,
 ): void {
-  test(name, { timeout: options.timeoutMs ?? TIMEOUT_MS }, () => {
+  checkOptions("simulationTest", options, { ...OF_SEARCH, timeoutMs: ANY });
+  const { timeoutMs = TIMEOUT_MS, ...search } = options;
+  test(name, { timeout: timeoutMs }, () => {
     const { SEALANE_SIM_RUN: run, SEALANE_SIM_SEED: seed } = process.env;
-    const chosen = seed === undefined ? options : { ...options, firstSeed: Number(seed), seeds: 1 };
+    const chosen = seed === undefined ? search : { ...search, firstSeed: Number(seed), seeds: 1 };
     const failure = findFailure(chosen, run === undefined ? undefined : readFileSync(run, "utf8"));
     if (failure === undefined) return;
     const saved = saveFailure(chosen, failure);

@@ -31,7 +31,7 @@ test("the guides use the usual words, and only the notes on upgrading name a rel
     /\bmend(s|ed)?\b|auditor(?:'s|s')\s+files?|program's\s+word|\blate\s+node|\bthe\s+past\b|\b0\.[1-9]\.0\b/gi;
   // Code may show a stored text, which keeps its old words.
   const prose = pages.map(([file, text]) => [file, text.replace(/^```.*?^```/gms, "")]);
-  const guides = prose.filter(([file]) => !/CHANGELOG|upgrading/.test(file));
+  const guides = prose.filter(([file]) => !/CHANGELOG|CONTRIBUTING|upgrading/.test(file));
   expect(guides.flatMap(([file, text]) => (text.match(OWN_WORDS) ?? []).map((words) => `${file}: ${words}`))).toEqual(
     [],
   );

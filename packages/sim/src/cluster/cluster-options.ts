@@ -1,7 +1,9 @@
 /** The options of a simulated service. */
+
 import type { CryptoSuite } from "@sealane/crypto";
 import type { App, CoreConfig, Voting } from "@sealane/node/core";
 import type { NetworkFaults } from "@sealane/transport";
+import { ANY, type Known } from "@sealane/wire/internal";
 import type { NodeObserver } from "./node-observer.js";
 import type { WorkCosts } from "./processor.js";
 import type { Program } from "./simulated-node.js";
@@ -66,6 +68,13 @@ export interface ClusterOptions {
   /** The network without faults. Default: every frame takes 1 ms. */
   readonly network?: Partial<NetworkFaults>;
 }
+
+export const OF_CLUSTER: Known<ClusterOptions> = {
+  ...{ seed: ANY, suite: ANY, shares: ANY, wholePast: ANY, app: ANY, snapshotEvery: ANY, cacheBytes: ANY },
+  ...{ electionTimeoutMs: ANY, heartbeatMs: ANY, commitTimeoutMs: ANY, voting: ANY, settingsOf: ANY },
+  ...{ before: ANY, upgradeAfterMs: ANY, replaceAfterMs: ANY, attested: ANY, curve: ANY, hasEvents: ANY },
+  ...{ costs: ANY, observer: ANY, network: ANY },
+};
 
 export interface NodeSettings extends Pick<CoreConfig, "readLease" | "tokens" | "answersBytesMax"> {
   readonly electionTimeoutMs?: number;

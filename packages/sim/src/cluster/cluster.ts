@@ -2,6 +2,7 @@
  * A whole service in one process, in virtual time. The nodes are real `NodeCore`s. The network, the
  * disks and the clocks are simulated, and one seed decides everything.
  */
+
 import { type CryptoSuite, pemEncode, withRandom } from "@sealane/crypto";
 import { mlKemOf } from "@sealane/crypto/ml-kem/internal";
 import { simulatedSuite } from "@sealane/crypto/simulated";
@@ -10,6 +11,7 @@ import { type TestUser, userWithKey } from "@sealane/node/core";
 import { type InMemoryNetwork, inMemoryNetwork, NO_FAULTS } from "@sealane/transport";
 import { fromUtf8, type NodeId, parseAddress, type Seqno, type TxId, View } from "@sealane/wire";
 import { type GovernanceAction, type NetworkState, parseNetworkState } from "@sealane/wire/api";
+import { checkOptions } from "@sealane/wire/internal";
 import type { Fault, FaultKind, TimedFault } from "../faults/fault.js";
 import { FaultInjector } from "../faults/injector.js";
 import { Timeline } from "../faults/timeline.js";
@@ -17,6 +19,7 @@ import { SeededRandom } from "../random.js";
 import { readBackup } from "./backups.js";
 import { checkAgreement } from "./check-agreement.js";
 import type { ClusterOptions } from "./cluster-options.js";
+import { OF_CLUSTER } from "./cluster-options.js";
 import { Consortium } from "./consortium.js";
 import { ELECTION_TIMEOUT_MS, Fleet } from "./fleet.js";
 import type { Trust } from "./joining.js";
@@ -63,6 +66,7 @@ export class Cluster {
   #nowMs = START_MS;
 
   constructor(options: ClusterOptions) {
+    checkOptions("Cluster", options, OF_CLUSTER);
     this.#options = options;
     this.random = new SeededRandom(options.seed);
     const draw = (length: number): Uint8Array => this.random.bytes(length);

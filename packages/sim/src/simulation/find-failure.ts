@@ -3,6 +3,8 @@
  */
 
 import { errorMessage } from "@sealane/wire";
+import { ANY, checkOptions, type Known } from "@sealane/wire/internal";
+import { OF_CLUSTER } from "../cluster/cluster-options.js";
 import { type Model, requireLinearizable } from "../history/linearizability.js";
 import type { RunSettings } from "../recording/link.js";
 import { record } from "../recording/record.js";
@@ -25,6 +27,22 @@ export interface FailureSearch<Input, Output, State = unknown>
   readonly shrinkRunsMax?: number;
 }
 
+const { seed: _, observer: __, commitTimeoutMs: ___, network: ____, ...OF_NODES } = OF_CLUSTER;
+export const OF_SEARCH: Known<FailureSearch<unknown, unknown>> = {
+  ...{ ...OF_NODES, users: ANY, workload: ANY, invariant: ANY, judge: ANY, model: ANY },
+  ...{ seeds: ANY, firstSeed: ANY, shrinkRunsMax: ANY, kinds: ANY, intensity: ANY, clockDriftMax: ANY },
+  ...{
+    nodes: ANY,
+    spares: ANY,
+    durationMs: ANY,
+    clients: ANY,
+    policy: ANY,
+    sessions: ANY,
+    plan: ANY,
+    operationsMax: ANY,
+  },
+};
+
 /**
  * Gives a simulation its types. `sealane sim FILE` runs the one that a module exports as its
  * default, and `simulationTest` makes a test of it.
@@ -34,6 +52,7 @@ export interface FailureSearch<Input, Output, State = unknown>
 export function defineSimulation<Input, Output, State>(
   simulation: FailureSearch<Input, Output, State>,
 ): FailureSearch<Input, Output, State> {
+  checkOptions("defineSimulation", simulation, OF_SEARCH);
   return simulation;
 }
 
@@ -69,7 +88,11 @@ export function findFailure<Input, Output, State>(
   options: FailureSearch<Input, Output, State>,
   saved?: string,
 ): FoundFailure | undefined {
+  checkOptions("findFailure", options, OF_SEARCH);
   const { seeds = SEEDS, firstSeed = 1, shrinkRunsMax = SHRINK_RUNS_MAX } = options;
+  // A search that runs no seed would pass.
+  if (!Number.isSafeInteger(firstSeed) || !Number.isSafeInteger(seeds) || seeds < 1)
+    throw new RangeError('"firstSeed" must be a whole number, and "seeds" a whole number of at least 1');
   const simulation = { ...options, subject: subjectOf(options) };
   if (saved !== undefined) {
     const settings = JSON.parse(saved) as Saved<Input, Output>; // as `failureOf` wrote it

@@ -2,11 +2,13 @@
  * Runs one simulation. A cluster starts, clients work while faults happen, the faults end, and the
  * service must recover. All checks run all the time.
  */
+
 import type { Reader } from "@sealane/kv";
 import type { App, TestUser } from "@sealane/node/core";
 import { type NodeId, parseTxId } from "@sealane/wire";
 import { Cluster } from "../cluster/cluster.js";
 import type { ClusterOptions } from "../cluster/cluster-options.js";
+import { OF_CLUSTER } from "../cluster/cluster-options.js";
 import { type NodeObserver, observeAll } from "../cluster/node-observer.js";
 import type { Program, SimulatedNode } from "../cluster/simulated-node.js";
 import type { FaultKind, TimedFault } from "../faults/fault.js";
@@ -187,7 +189,8 @@ export class Simulation<Input, Output> implements WatchedRun {
       new WasteCheck(),
     ]);
     this.cluster = new Cluster({
-      ...options,
+      ...Object.fromEntries(Object.entries(options).filter(([name]) => name in OF_CLUSTER)),
+      seed,
       ...(options.before?.app && { before: { ...options.before, app: this.#checks.through(options.before.app) } }),
       app: this.#checks.through(subject.app),
       observer,

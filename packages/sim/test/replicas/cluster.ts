@@ -79,7 +79,9 @@ class Disk {
     return reaches(last, reconfiguredBy) || reaches(had, reconfiguredBy) ? had : reconfiguredBy;
   }
 
-  /** Loses all but `length` entries. The owner knows nothing about them, except that they are lost. */
+  /**
+   * Loses all but `length` entries. The owner knows nothing about them, except that they are lost.
+   */
   lose(length: number): void {
     const gap = { view: this.hardState.view, had: this.hardState.gap?.had ?? NO_ENTRY };
     this.ledger.length = length;

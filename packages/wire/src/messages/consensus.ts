@@ -26,6 +26,7 @@
 
 import { WireError } from "../base/errors.js";
 import type { Seqno, View } from "../base/ids.js";
+import { ANY, checkOptions, type Known } from "../base/options.js";
 import { Reader, Writer } from "../codec.js";
 import type { LayoutOptions } from "./frame.js";
 
@@ -220,7 +221,11 @@ export function decodeConsensus(header: Uint8Array, options: ConsensusLayoutOpti
   return decoded;
 }
 
-function layoutOf({ version = 2, votes = "field" }: ConsensusLayoutOptions): Layout {
+const OF_LAYOUT: Known<ConsensusLayoutOptions> = { version: [1, 2], votes: ANY };
+
+function layoutOf(options: ConsensusLayoutOptions): Layout {
+  checkOptions("a layout", options, OF_LAYOUT);
+  const { version = 2, votes = "field" } = options;
   if (votes === "field") return version;
   if (votes === "kinds" && version === 1) return votes;
   throw new TypeError('votes must be "field", or "kinds" together with version 1');
