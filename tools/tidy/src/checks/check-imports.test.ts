@@ -46,11 +46,11 @@ test("an /internal path follows the rules of its index, on both sides", () => {
   const files = repository({
     "packages/wire/src/internal.ts": 'import "node:fs";',
     "packages/node/src/host.ts": 'import "@sealane/wire/internal";',
-    "packages/kv/src/store.ts": 'import "@sealane/crypto/internal";',
+    "packages/wire/src/a.ts": 'import "@sealane/crypto/internal";',
   });
   expect(checkDeadSources(files)).toEqual([]);
   const breaking = new Set(checkImportTable(files).map((line) => line.split(":")[0]));
-  expect(breaking).toEqual(new Set(["packages/kv/src/store.ts", "packages/wire/src/internal.ts"]));
+  expect(breaking).toEqual(new Set(["packages/wire/src/a.ts", "packages/wire/src/internal.ts"]));
 });
 
 test.each([
