@@ -97,9 +97,10 @@ describe("sealane audit", () => {
     );
     await psql("--single-transaction", "-f", at("audit.sql"));
     expect(await audit(0, "attach", "--settings", at("audit.yaml"))).toContain(
-      "public.invoices: watched, person customer of the kind customers",
+      "public.invoices: watched, person customer of the kind customers, logs id customer total",
     );
 
+    const beforeUpdate = new Date().toISOString();
     const relay = await started(launch(["audit", "run", ...flags, "--monitor", `${HOST}:0`, "--json"]));
     onTestFinished(() => void relay.process.kill("SIGKILL"));
     const metrics = async () => (await fetch(`${relay.monitorUrl}/metrics`)).text();
@@ -132,9 +133,13 @@ describe("sealane audit", () => {
       "is complete: 2 events",
     );
     await exported(0, ["--table", "invoices"], ["--log", "postgres"], 1);
+    // An end alone asks for everything since the log has watched the table.
+    const untilNow = ["--table", "invoices", "--to", new Date().toISOString()];
+    await exported(0, untilNow, untilNow);
+    await exported(0, [...untilNow, "--from", beforeUpdate], untilNow, 1);
 
     await psql("-c", "delete from invoices where customer = 17; delete from customers where id = 17");
-    expect(await audit(0, "check")).toContain("not checked: 2 events that no relay has sent");
+    expect(await audit(0, "check", "--quick")).toContain("not checked: 2 events that no relay has sent");
     expect(await audit(1, "erase", "71")).toContain("nothing was erased");
     expect(await audit(1, "hold", "case", "--person", "17", "--kind", "customer")).toContain('kind "customers"');
     expect(await audit(2, "hold", "case", "--person", "17", "--person", "18")).toContain("takes one value");
@@ -153,7 +158,7 @@ describe("sealane audit", () => {
 
     await psql("-c", "alter table invoices disable trigger all; update invoices set total = 0");
     expect(await audit(1, "status")).toContain("public.invoices is not watched");
-    expect(await audit(1, "check")).toMatch(
+    expect(await audit(1, "check", "--quick")).toMatch(
       /^gap: .*\ndiffers: the row id = 2 of public.invoices differs from the log\n2 problems/,
     );
     await exported(1, ["--table", "invoices", "--at", "now"]);
@@ -196,10 +201,22 @@ describe("sealane audit", () => {
     expect(await audit(0, "detach", "--all")).toBe("detached: public.customers, public.invoices");
 
     await psql("-c", `create table "User" (a text, b int, primary key (a, b)); insert into "User" values ('x,y', 1)`);
-    await writeFile(at("user.yaml"), "tables: { User: { omit: [] } }");
-    await audit(0, "attach", "--settings", at("user.yaml"));
+    async function attachUser(code: number, settings: string): Promise<string> {
+      await writeFile(at("user.yaml"), `tables: { User: ${settings} }`);
+      return audit(code, "attach", "--settings", at("user.yaml"));
+    }
+    expect(await attachUser(1, "{}")).toMatch(/needs "omit".* columns a, b\./);
+    await attachUser(0, "{ omit: [] }");
     const row = ["--table", "User", "--key", "x,y", "--key", "1"];
     expect(await exported(0, row, row)).toContain("is complete: 1 event");
+    await psql("-c", `alter table "User" add pin text; update "User" set pin = 'secret'`);
+    expect(await audit(1, "status")).toMatch(/needs a decision on pin\n.*"omit" or "reveal"/);
+    expect(await audit(0, "history", "User", "x,y", "1")).toMatch(/ {2}pin has changed \(not logged\)$/);
+    await attachUser(0, "{ reveal: pin }");
+    await attachUser(0, "{ omit: pin }");
+    expect(await audit(1, "export", "--out", at("hidden.html"), ...row)).toContain("--hidden-values");
+    await expect(readFile(at("hidden.html"))).rejects.toMatchObject({ code: "ENOENT" });
+    await exported(0, [...row, "--hidden-values"], row);
 
     const follow = ["follow", "--once", "--table", "batches", "--endpoint", "/audit/batches", ...flags];
     for (const _ of ["first run", "second run"]) expect((await finished(launch(follow))).code).toBe(0);

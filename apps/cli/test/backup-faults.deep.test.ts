@@ -75,7 +75,7 @@ test("every reader of a ledger succeeds beside a busy node with small chunks", a
       ok("ledger", "show", at("node")),
       ok("recover", "--dry-run", "--data-dir", at("node")),
       ok("history", "first", ...reading),
-      ok("proof", "get", "first", ...reading),
+      ok("proof", "get", "first", "--at", txId, ...reading),
       ok("checkpoint", "publish", at("log"), "--ledger", at("node"), "--state-dir", at("p"), "--origin", "a.example"),
       ok("ledger", "archive", at("node"), at("archive")),
       ok("restore", at("node"), "--data-dir", at("restored"), "--embedded", ...secrets, ...trust),

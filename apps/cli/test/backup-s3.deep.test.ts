@@ -75,7 +75,8 @@ describe("with SeaweedFS", () => {
     await command(["ledger", "recover-secrets", place, ...key, "--out", secrets]);
     const from = ["--ledger", place, "--secrets", secrets, "--service-cert", join(data, "service.pem")];
     const { code, out } = await command(["proof", "get", "first-3", ...from, "--out", join(dir, "proof.json")]);
-    expect([code, out[2]]).toEqual([0, "Value: 3"]);
+    // No service has signed that the value is still current.
+    expect([code, out[2]]).toEqual([1, "Value: 3"]);
   });
 
   test("backs up again and again to a bucket with Object Lock", async () => {

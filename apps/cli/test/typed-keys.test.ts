@@ -64,7 +64,7 @@ test("a list never takes digits for the bytes of a number, and says where it tak
 
 test.each(["get", "state --prefix"])("`proof %s` is whole under an own codec only for named bytes", async (kind) => {
   const run = await shop();
-  expect((await run(`proof ${kind} 08 --map padded --record`)).code).toBe(1);
+  for (const flag of ["", " --record"]) expect((await run(`proof ${kind} 08 --map padded${flag}`)).code).toBe(1);
   expect((await run(`proof ${kind} {"hex":"3038"} --map padded --record`)).code).toBe(0);
 });
 

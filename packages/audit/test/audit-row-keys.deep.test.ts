@@ -120,7 +120,7 @@ describe.concurrent("the key of a row", () => {
     const questions = [{ key: 1 }, ...[1, 2, 3, 4, 5, 99].map((key) => ({ key, since, record: key === 2 }))];
     const files = await filesOf(
       audit,
-      questions.map((question) => ({ table: "t", ...question })),
+      questions.map((question) => ({ table: "t", hiddenValues: true, ...question })),
     );
     expect((await judged(files)).map(({ result, facts: { events } }) => [result, events.row, events.count])).toEqual([
       ["proven", '{"id":1}', 1],
@@ -136,7 +136,7 @@ describe.concurrent("the key of a row", () => {
     await sent(audit);
     await owner.query(`create or replace function sealane_audit.tag_of(s jsonb, key text[]) returns bytea
       return decode('${/"tag":"(.{16})"/.exec(files[3].html)[1]}', 'base64')`);
-    const stale = await filesOf(audit, [{ table: "t", key: 3, since: later }]);
+    const stale = await filesOf(audit, [{ table: "t", key: 3, since: later, hiddenValues: true }]);
     const other = { html: files[2].html.replace('{\\"id\\":2}', '{\\"id\\":7}') };
     expect(await judged([...stale, other])).toMatchObject([
       { result: "limited", facts: { events: { row: '{"id":3}', doubt: "rekeyed" } } },

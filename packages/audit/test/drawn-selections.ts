@@ -273,7 +273,7 @@ class Life {
   async expire() {
     const { error, without } = await this.destroy(async () => {
       const before = new Date();
-      await this.audit.check();
+      await this.audit.check({ quick: true });
       await this.audit.expire({ before });
     });
     if (error) throw error;

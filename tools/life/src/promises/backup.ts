@@ -59,9 +59,18 @@ async function askBackup({ model, random, world }: Service, shell: Shell): Promi
   const provable = model.changes("proofs").filter(({ time }) => time !== undefined);
   const change = random.pick(provable);
   const key = random.pick([...change.values.keys()]);
-  const proof = await shell.run("proof", "get", key, "--at", change.txId, ...reading);
+  // The command also prints a proof with limits, and then fails.
+  const { proof, hasPassed } = await shell.run("proof", "get", key, "--at", change.txId, ...reading).then(
+    (printed) => ({ proof: printed, hasPassed: true }),
+    (error: unknown) => {
+      const { stdout } = fieldsOf(error);
+      if (typeof stdout !== "string" || stdout === "") throw error;
+      return { proof: stdout, hasPassed: false };
+    },
+  );
   const verdict = await verify(proof, { serviceCertificate: world.certificate, kinds: ["proof"] });
   if (verdict.error !== undefined) throw verdict.error;
+  ok(!hasPassed || verdict.result === "proven", "`proof get` has passed a proof with limits");
   same("the proof from the backup", verdict.facts.change && provenRow(verdict.facts.change), rowOf(change, key));
 
   const period = ["--from", isoOf(provable[0]?.time), "--to", isoOf((provable.at(-1)?.time ?? 0) + 1)];
