@@ -92,7 +92,11 @@ test("archived entries are checked, backed up and restored, and those that are g
   });
   const loss = "lost: committed entries up to 9000 at least";
   expect((await command("recover", "--dry-run", "--data-dir", dataDir)).out).toContain(loss);
-  expect(await preview("node")).toMatchObject({ code: 1, out: expect.stringContaining(loss), err: expect.stringContaining("--to") });
+  expect(await preview("node")).toMatchObject({
+    code: 1,
+    out: expect.stringContaining(loss),
+    err: expect.stringContaining("--to"),
+  });
   expect(await backUpWith({ view: view - 1, seqno: 9_000 })).toMatchObject({ code: 0 });
   expect(await backUpWith({ view, seqno: 50 })).toMatchObject({ code: 0 });
   expect(await backUpWith({}), "the only node needs no note").toMatchObject({ code: 0 });

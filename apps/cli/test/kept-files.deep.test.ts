@@ -121,7 +121,8 @@ test("a restore is named, and its ledger and backup give proofs without a servic
   const before = ["--service-cert", at("first.pem")];
 
   await ok("proof", "get", "k", "--at", txId, "--out", at("linked"), ...offline(at("backup"), before));
-  await ok("proof", "get", "k", "--out", at("present"), ...offline(at("backup"), before));
+  const present = await command(["proof", "get", "k", "--out", at("present"), ...offline(at("backup"), before)]);
+  expect(present.code).toBe(1);
   const unsigned = { code: 0, isUnsigned: true, standing: "current" };
   expect(await verdictOf(at("linked"), ...before)).toMatchObject({
     ...unsigned,
@@ -173,7 +174,8 @@ test("a restore is named, and its ledger and backup give proofs without a servic
   await restored.stop();
   await rm(at("secrets.json"));
   await secretsOf(at, at("restored"));
-  await ok("proof", "get", "k", "--at", lostAt.toISOString(), "--out", at("across"), ...offline(at("restored"), trust));
+  const across = ["proof", "get", "k", "--at", lostAt.toISOString(), "--out", at("across")];
+  expect((await command([...across, ...offline(at("restored"), trust)])).code).toBe(1);
   expect(await verdictOf(at("across"), ...trust)).toMatchObject({ ...unsigned, code: 1, recoveries });
   await ok("proof", "get", "k", "--at", txId, "--out", at("early"), ...offline(at("restored"), trust));
   const hiding = { ...JSON.parse(await readFile(at("across"), "utf8")), recoveries: { shown: [], hashes: [] } };

@@ -43,7 +43,8 @@ test("a ledger whose time is ahead is reported, until a restore cuts the late en
   // After a restart, a single node cannot tell a wrong clock from a pause of a year.
   node = await start(["start"], at("node"), YEAR_AHEAD);
   await ok("put", "b", "2", ...node.service);
-  await ok("proof", "get", "b", "--out", at("early.json"), ...node.service);
+  const early = await command(["proof", "get", "b", "--out", at("early.json"), ...node.service]);
+  expect(early).toMatchObject({ code: 1, err: expect.stringContaining("the proof is written, but it has limits") });
   await node.stop();
   node = await start(["start"], at("node"));
   await ok("put", "c", "3", ...node.service);

@@ -11,9 +11,8 @@ import { type Io, signalExitCode } from "../io.js";
 import { type NewFile, requireFree, writeNewFile } from "./new-file.js";
 import { progress } from "./progress.js";
 import type { RecordFlags } from "./record-options.js";
-import { askedAsBytes, descriptionLines, descriptionOf, type MakersFlags } from "./render.js";
+import { askedAsBytes, descriptionLines, descriptionOf, type MakersFlags, otherKeyOf } from "./render.js";
 import { writeVerifiedFile } from "./verified-file.js";
-import { warnOfOtherKey } from "./warnings.js";
 import { firstTarget, openWitnessing, witnessFile } from "./witnessing.js";
 
 export interface AuditFileFlags extends SubjectFlags {
@@ -58,12 +57,13 @@ export async function writeAuditFile<Facts extends AuditFacts | StateFacts>(
   const typed = { acceptedRecoveries, asked: askedAsBytes("prefix", flags.prefix, facts.prefix) };
   const description =
     verdict === undefined ? maker.describe(facts, { ...typed, now: Date.now() }) : descriptionOf(verdict, typed);
-  if (flags.endpoint === undefined) warnOfOtherKey(io, facts, flags.prefix);
-  const { isWhole, level } = description;
+  const otherKey = flags.endpoint === undefined ? otherKeyOf(facts, flags.prefix) : undefined;
+  const [isWhole, level] = [description.isWhole && otherKey === undefined, description.level];
   const json = JSON.stringify({ ok: isWhole, level, ...maker.json(facts), out });
   const lines = flags.json === true ? [json] : [...descriptionLines(description), `written to ${out}`];
   await io.printLine(lines.map(visibleText).join("\n"));
-  const why = lackOfRows(facts) ?? lostInRecovery(facts, acceptedRecoveries) ?? "it cannot show that it is complete";
+  const why =
+    otherKey ?? lackOfRows(facts) ?? lostInRecovery(facts, acceptedRecoveries) ?? "it cannot show that it is complete";
   if (!isWhole) throw new CliError(`the file is written, but ${why}`);
 }
 

@@ -10,8 +10,7 @@ import { explainCallers } from "./callers.js";
 import type { LedgerFlags } from "./ledger-options.js";
 import { requireFree, writeNewFile } from "./new-file.js";
 import type { RecordFlags } from "./record-options.js";
-import { askedAsBytes, descriptionLines, descriptionOf } from "./render.js";
-import { warnOfOtherKey, warnOfUnusedMap } from "./warnings.js";
+import { askedAsBytes, descriptionLines, descriptionOf, otherKeyOf } from "./render.js";
 import { firstTarget, openWitnessing, witnessFile, witnessProof } from "./witnessing.js";
 
 export interface GetProofFlags extends SubjectFlags {
@@ -36,8 +35,6 @@ export async function getProof(
   const typed = { acceptedRecoveries: more.acceptedRecoveries, asked: askedAsBytes("key", flags.key, facts.key) };
   let { proof } = made;
   let description = verdict ? descriptionOf(verdict, typed) : describeProof(facts, { ...typed, now: Date.now() });
-  warnOfUnusedMap(io, facts);
-  warnOfOtherKey(io, facts, flags.key);
   if (target === undefined) {
     try {
       const witnessed = witnessing && (await witnessProof(io, proof, witnessing));
@@ -51,6 +48,8 @@ export async function getProof(
     if (witnessing !== undefined) description = descriptionOf(await witnessFile(io, plain, target, witnessing), typed);
     await io.printLine([...descriptionLines(description), `written to ${visibleText(target.out)}`].join("\n"));
   }
+  const otherKey = otherKeyOf(facts, flags.key);
+  if (otherKey !== undefined) throw new CliError(`the proof is written, but ${otherKey}`);
   requireWhole(description);
 }
 

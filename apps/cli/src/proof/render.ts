@@ -1,7 +1,7 @@
 /** Formats what a proof shows: as lines for people, or as one JSON object. */
 
 import type { Valid, VerifyOptions } from "@sealane/verify";
-import { describeFinding, type KeyPart, namedBytes } from "@sealane/verify/internal";
+import { describeFinding, type KeyPart, keyDifference, namedBytes, readingOf } from "@sealane/verify/internal";
 import type { AuditFacts, AuditRow, Description, StateFacts } from "@sealane/verify/parts";
 import { cellText, decoded, iso, type ProofFacts, type Recovery, shownBytes, visibleText } from "@sealane/verify/parts";
 import { type CodecForm, equalBytes, formatTxId, hex } from "@sealane/wire";
@@ -27,6 +27,17 @@ export function descriptionOf(verdict: Valid, flags: MakersFlags = {}): Descript
 export function askedAsBytes(part: KeyPart, typed: string | undefined, bytes: Uint8Array): MakersFlags["asked"] {
   const named = namedBytes(typed ?? "");
   return named && equalBytes(named, bytes) ? { [part]: bytes } : undefined;
+}
+
+/**
+ * @param typed - The key or the prefix on the command line.
+ * @returns why `sealane verify` would refuse the file for it, or undefined.
+ */
+export function otherKeyOf(facts: ProofFacts | AuditFacts | StateFacts, typed: string | undefined): string | undefined {
+  const reading = readingOf(facts);
+  // The verdict itself names a doubt.
+  const difference = typed && reading.doubt === undefined ? keyDifference(reading, typed) : undefined;
+  return difference && `\`sealane verify\` will refuse it for that ${reading.part}: ${difference}`;
 }
 
 export function factsJson({ kind, facts }: Valid): object {
