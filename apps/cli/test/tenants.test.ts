@@ -33,5 +33,6 @@ test("`events` takes the name of a log as it is, and fails for one that never ha
   await ledger.close();
   const events = (name: string) => command(["events", "--log", name, "--data-dir", folder]);
   expect(await events("Müller GmbH")).toMatchObject({ code: 0, out: [expect.stringContaining(key)] });
+  expect(await command(["events", "--as", "ada", "--data-dir", folder])).toMatchObject({ code: 2, out: [] });
   expect(await events("Müller")).toMatchObject({ code: 1, err: expect.stringContaining("never had an event") });
 });

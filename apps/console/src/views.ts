@@ -25,7 +25,7 @@ export interface Answers {
   readonly history: Page<Change>;
   /** Takes `map`, and optionally `prefix`, `caller`, `since`, `until` and `next`. */
   readonly changes: Page<Transaction>;
-  /** Optionally takes `log` or `prefix`, `tag`, `caller`, `since`, `until` and `next`. Newest first. */
+  /** May take `log` or `prefix`, `tag`, `caller`, `since`, `until` and `next`. Newest first. */
   readonly events: Page<Event | Restore>;
   /** Takes `map`, `key` and `at`. */
   readonly proof: Evidence;

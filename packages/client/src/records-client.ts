@@ -109,8 +109,8 @@ export interface AppendOptions extends CallOptions {
   readonly tags?: readonly string[] | undefined;
   /**
    * If the log has this event with this id, the call stores nothing and returns that event. It
-   * fails with `conflict` if that event has another value or caller, or lacks one of the tags. An id
-   * lasts as long as the ledger, and has 1 to 256 characters.
+   * fails with `conflict` if that event has another value or caller, or lacks one of the tags. An
+   * id lasts as long as the ledger, and has 1 to 256 characters.
    */
   readonly id?: string | undefined;
   /**

@@ -38,8 +38,6 @@ export function folderFor(path: string): string {
       `the next build of Next.js deletes ${folder}. ${rescue}Give \`open\` a path outside ${build.path}`,
     );
   }
-  if (folder !== resolve(path))
-    warnOnce(`this server works in its build, so "${path}" means ${folder}. An absolute path ends this warning`);
   if (isAbsolute(path) && isWithin(".", path)) {
     const harm = "Next.js copies that ledger and its private keys into its build, or fails on its sockets";
     const advice = `Write "./${relative(".", path).replaceAll(sep, "/")}", or read the path from a variable of the environment`;

@@ -79,7 +79,7 @@ test.each([
   await mkdir(join(server, "copied"));
   await (await open("./ledger")).close();
   expect(await readdir(project)).toContain("ledger");
-  expect(warnings()).toEqual([expect.stringContaining(`"./ledger" means ${join(project, "ledger")}.`)]);
+  expect(warnings()).toEqual([]);
   await expect(open(join(server, "ledger"))).rejects.toThrow(/next build of Next.js deletes.* a path outside/);
   await expect(open(join(distDir, "ledger"))).rejects.toThrow(/next build of Next.js deletes/);
   await expect(open("./copied")).rejects.toThrow(/move it out/);

@@ -41,6 +41,16 @@ function clockByHand() {
   return { clock: { nowMs: () => nowMs, after }, expireAll };
 }
 
+test("the follower of a log gets only its events", async () => {
+  const { url, messages } = await receiver();
+  const { client, follow } = await following("none", url);
+  await client.append("theirs", { prefix: "Zo%C3%AB/eu/" });
+  await client.put("Zo%C3%AB/notes", "theirs");
+  await client.log("Zoë").append("ours");
+  await follow({ log: "Zoë" });
+  expect(inspect(messages, { depth: 9 }).match(/ours|theirs/g)).toEqual(["ours"]);
+});
+
 test("writes and removals arrive whole and signed, and a second run sends only what is new", async () => {
   const { url, messages } = await receiver();
   const { client, follow } = await following("a/", url);

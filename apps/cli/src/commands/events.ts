@@ -37,8 +37,9 @@ export function addEvents(program: Command, io: Io): void {
   addServiceOptions(command).action(async (flags: EventsFlags) => {
     const { caller, tag, from, to, newestFirst, limit } = flags;
     if (from !== undefined && to !== undefined && to <= from) throw usageError("--from must be before --to");
-    if (flags.as !== undefined && caller === undefined)
-      io.warnLine("sealane: --as only says who asks. For the events of one caller, give --caller.");
+    // It would look like a filter, and show the events of everybody.
+    if (command.getOptionValueSource("as") === "cli" && caller === undefined)
+      throw usageError("--as only says who asks. For the events of one caller, give --caller");
     await withService(flags, async (client) => {
       let isEmpty = true;
       // Programs read each line of stdout as an event.

@@ -34,7 +34,7 @@ export interface ReportOptions extends CallOptions, TrustOptions {
   readonly to?: Date | undefined;
   /** @internal */
   readonly [OF_LOG]?: string;
-  /** Only the keys that begin so. It ends with a separator, such as a slash. For a log, use `log`. */
+  /** Only the keys that begin so. It ends with a separator, such as `/`. For a log, use `log`. */
   readonly prefix?: string | undefined;
   /** Nothing signs the title and the issuer. Each has at most 200 characters. */
   readonly title?: string | undefined;

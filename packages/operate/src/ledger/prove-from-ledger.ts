@@ -110,7 +110,7 @@ export async function* exportFromLedger(options: LedgerExportOptions): AsyncGene
   if (isAmbiguous && map === "records") throw new OperateError("bad-option", NEEDS_SEPARATOR);
   const { source, checks, trust } = await open(options);
   const found = await provePeriod(source, question, checks);
-  // The prefix `shop-` would show the events of `shop-10/`, and the log `acme/` those of `acme/eu/`.
+  // The prefix `shop-` would show the events of `shop-10/`, and `acme/` those of `acme/eu/`.
   if (found.hasLongerLog && typeof prefix === "string" && prefix !== "") {
     if (logCoveredBy(prefix) === undefined)
       throw new OperateError(

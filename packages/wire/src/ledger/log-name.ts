@@ -50,7 +50,7 @@ export function endsInName(prefix: string): boolean {
   return /[\p{L}\p{M}\p{N}]$/u.test(prefix) && logCoveredBy(prefix) === undefined;
 }
 
-/** Why a log gets no report with this prefix. It names no other key, because a tenant may read it. */
+/** Why a log gets no report with this prefix. It names no other key, since tenants read it. */
 export function sharedPrefixText(prefix: string): string {
   const advice = prefix.endsWith("/")
     ? `For the log alone, ask for it by its name, or for the prefix ${JSON.stringify(narrowPrefix(prefix))}`

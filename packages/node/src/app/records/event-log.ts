@@ -72,8 +72,8 @@ export interface EventQuestion {
 }
 
 /**
- * Reads the parameter `log`, or else `prefix`. A report has all keys that begin with a text. Without
- * the slash, the report of `customer-1` would show the events of `customer-10`.
+ * Reads the parameter `log`, or else `prefix`. A report has all keys that begin with a text.
+ * Without the slash, the report of `customer-1` would show the events of `customer-10`.
  * @returns the empty text if the request has neither.
  * @throws RequestError `malformed`.
  */
