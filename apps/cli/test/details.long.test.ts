@@ -151,7 +151,7 @@ test("no changed text, withheld row, dropped notice or foreign notice passes as 
 
 test("a notice counts only for earlier events, and only a member at the top has details", async () => {
   const { db, acme, judge, clock, ledger } = await story();
-  const [late, hidden] = [conceal("late"), conceal("hidden")];
+  const [late, hidden] = [conceal("late"), { details: { hmacSha256: "1".repeat(64) } }];
   const from = new Date(clock.nowMs);
   await acme.noteErasure({ digests: [late.row.digest] });
   const value = { "sealane:expiredBefore": "2999-01-01T00:00:00.000Z" };

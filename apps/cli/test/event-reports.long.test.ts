@@ -53,6 +53,8 @@ test("after a restore has lost an event, each kind of report has no gap and no r
     numbering: facts.numbering,
     began: new Date(facts.began).toISOString(),
   });
+  const named = ["proof", "export", "--from", "2020-01-01", "--log", "acme", "--out", `${out}2`, "--json", ...files];
+  expect(JSON.parse((await command(named)).out[0]).numbering).toEqual(facts.numbering);
   // Anyone can change the marks of a file without a signature.
   const unsigned = await verify(await readFile(out), { serviceCertificate });
   expect(unsigned.title).toContain(': 4 changes in the log "acme"');

@@ -6,8 +6,8 @@ import { prefixOfName } from "./prefix.js";
 import type { RecordsClient } from "./records-client.js";
 import { OF_LOG } from "./report/options.js";
 
-/** Each of these can reach other records, or the names of all users. */
-const FOREIGN = ["prefix", "endpoint", "callers"];
+/** Like `prefix`, these can reach other records, or the names of all users. */
+const FOREIGN = ["endpoint", "callers"];
 
 export type Log = ReturnType<NonNullable<RecordsClient["log"]>>;
 
@@ -22,9 +22,7 @@ export function logOf(
     // A copy would hide the mistake from the call's own check.
     if (Object.prototype.toString.call(options) !== "[object Object]")
       throw malformed("a log takes its options as a plain object");
-    const foreign = FOREIGN.find(
-      (option) => option in options && (option === "prefix" || fieldsOf(options)[option] !== undefined),
-    );
+    const foreign = "prefix" in options ? "prefix" : FOREIGN.find((option) => fieldsOf(options)[option]);
     if (foreign !== undefined) throw malformed(`a log has no option "${foreign}"`);
     return { ...options };
   }

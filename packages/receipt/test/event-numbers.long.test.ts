@@ -62,14 +62,14 @@ test("a report names its first and last event, and that no number is left out", 
 test("an event is taken from the middle and the statement is signed again, and all three name the gap", async () => {
   const { result, tone, title, python } = await judged(acme().without(keyOf("acme/", 1_207), "acme/"));
   expect([result, tone]).toEqual(["limited", "bad"]);
-  expect(title).toMatch(/^The period is not complete: 6 events.*, but event 1,207 of "acme\/" is missing/);
+  expect(title).toMatch(/^The period is not complete: 6 events.*, but event 1,207 of "acme" is missing/);
   expect(python.title).toContain('event 1,207 of "acme" is missing');
 });
 
 test("the first number must be 1 only if the file has the start of the ledger and of the log", async () => {
   const ledger = () => new LogLedger().at(MARCH).log("a/", 1, 12);
   for (const since of [0, 1_000])
-    expect((await judged(ledger().without(keyOf("a/", 1), "a/", since))).title).toContain('event 1 of "a/" is missing');
+    expect((await judged(ledger().without(keyOf("a/", 1), "a/", since))).title).toContain('event 1 of "a" is missing');
   expect((await judged(ledger().recordedPages("records", 0, APRIL, "a/000000001"))).title).toContain(
     "complete: events 10 to 12, without a gap",
   );
@@ -79,7 +79,7 @@ test("a gap between two pages is found", async () => {
   const large = JSON.stringify("x".repeat(600_000));
   const pages = new LogLedger().at(MARCH).log("a/", 1, 2, large).log("a/", 5, 6).march("a/");
   expect(pages.map((page) => JSON.parse(page).transactions.length)).toEqual([2, 2]);
-  expect((await judged(pages)).title).toContain('events 3 to 4 of "a/" are missing');
+  expect((await judged(pages)).title).toContain('events 3 to 4 of "a" are missing');
 });
 
 test("a changed, removed or repeated event is named, also if it was appended before the period", async () => {

@@ -1,5 +1,7 @@
 /** Compares what a file is about with what its reader has asked for. */
+
 import { equalBytes, formatTxId, shellWord, utf8 } from "@sealane/wire";
+import { prefixOfLog } from "@sealane/wire/internal";
 import type { AuditFacts } from "./audit-file/events.js";
 import { keyText } from "./describe/events.js";
 import { iso } from "./describe/words.js";
@@ -87,7 +89,7 @@ export function requireAsked(finding: Finding, given: Asked = {}): void {
       const difference = keyDifference(reading, wanted);
       if (difference === undefined) continue;
       const isForgotten = name === "prefix" && given.prefix === undefined;
-      const isOfLog = name === "prefix" && own.log !== undefined;
+      const isOfLog = name === "prefix" && own.log !== undefined && (isForgotten || wanted === prefixOfLog(own.log));
       const how = isOfLog ? `ask for the log ${shown(own.log ?? "")} in place of a prefix` : "also ask for that prefix";
       const advice = isForgotten || isOfLog ? `. If you mean only that log or those keys, ${how}` : "";
       throw new ReceiptError("other-question", difference + advice);
