@@ -12,7 +12,7 @@ import type { NodeFlags } from "./commands/node-checks.js";
 import type { Io } from "./io.js";
 import { keptRows } from "./served-log/kept-rows.js";
 import { memberFlags } from "./served-log/member-flags.js";
-import { growthLines, keyLines, logFacts } from "./served-log/next-steps.js";
+import { firstWriteLines, growthLines, keyLines, logFacts } from "./served-log/next-steps.js";
 import { shell } from "./shell.js";
 
 interface Beginning extends Readonly<Record<"resumed" | "isFirst" | "isRecovery" | "hadSetting", boolean>> {
@@ -74,6 +74,7 @@ export async function announce(
       "",
       ...(isFirst ? [`${dataDir} had no ledger, so this is a new log.`] : []),
       ...ofKey,
+      ...(isFirst ? firstWriteLines(log) : []),
       ...growthLines(node, flags.dataDir),
     ])
       await io.printLine(line);

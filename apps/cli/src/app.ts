@@ -7,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import type { App } from "@sealane/node";
 import type { DryRun } from "@sealane/node/embedded/internal";
 import { errorCode, errorMessage, fieldsOf } from "@sealane/wire";
-import { CliError } from "./cli-error.js";
+import { CliError, usageError } from "./cli-error.js";
 
 /** This name in the place of a file means the application of audit logs. */
 export const AUDIT_APP = "sealane/audit/app";
@@ -27,8 +27,14 @@ export function appFileOf(given: string): string {
   return find("@sealane/audit/app", own) ?? fileURLToPath(new URL("../../bundle/audit-app.js", import.meta.url));
 }
 
-/** @throws {CliError} unless the module exports an application. */
-export async function readApp(path: string): Promise<App> {
+/** @throws {CliError} unless the module exports an application that fits `--public`. */
+export async function readApp(path: string, isPublic = false): Promise<App> {
+  const app = await appIn(path);
+  if (!isPublic || (await import("@sealane/node/internal")).mayBePublic(app)) return app;
+  throw usageError(`the application "${app.name}" decides by itself who may call it. Leave out --public`);
+}
+
+async function appIn(path: string): Promise<App> {
   if (path === LOG_APP) return (await import("@sealane/node/internal")).logApp;
   if (path === "records" && !existsSync(path))
     throw new CliError("--app takes a file. Leave out --app records, and give --public to let everybody in");
@@ -84,7 +90,7 @@ export async function importLike<Entry>(file: string, name: string, own: () => P
 /** @throws NodeError `other-app`, `not-public` if the real run would be refused. */
 export async function checkApp(file: string | undefined, dryRun: DryRun): Promise<void> {
   const { requireOwnLedger } = await import("@sealane/node/embedded/internal");
-  await requireOwnLedger(file === undefined ? undefined : await readApp(file), dryRun);
+  await requireOwnLedger(file === undefined ? undefined : await readApp(file, dryRun.isPublic), dryRun);
 }
 
 /** @returns a warning if the application's project has an earlier release than this command. */

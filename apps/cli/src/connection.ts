@@ -50,7 +50,8 @@ const PRIMARY_TIMEOUT_MS = 5_000;
 const PASS_MS = 86_400_000;
 const NO_PROOF =
   "this service answers only those who prove who they are. A member adds --member-key, --sign-with and --member, " +
-  "or --member-pass with a file from `sealane member pass`. A user adds --user-api-key, --user-token, or --client-cert and --client-key";
+  "or --member-pass with a file from `sealane member pass`. A user adds --user-api-key, --user-token, or --client-cert and --client-key. " +
+  "Only a service that its owner has started with --public needs no proof";
 
 /** @throws {CliError} for wrong flags or files, and what `work` throws. */
 export async function withConnection<T>(

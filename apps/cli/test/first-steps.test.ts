@@ -59,3 +59,22 @@ test.skipIf(process.platform === "win32")(
     await expect.poll(() => asked.at(-1)).toMatch(/takes part/);
   },
 );
+
+test.skipIf(process.platform === "win32")("a service without flags takes the printed write, and no other", async () => {
+  const dir = await mkdtemp(join(tmpdir(), "first steps-"));
+  onTestFinished(() => rm(dir, { recursive: true }));
+  const told = await start(["start", "--data-dir", dir], /sealane join/);
+  const put = told.find((line) => line.includes("sealane put")) ?? "";
+  expect(await typed(put)).toMatchObject({ code: 0, err: "" });
+  const stranger = await typed(put.replace(/ --user-api-key.*/, ""));
+  expect(stranger).toMatchObject({ code: 1, err: expect.stringContaining("--public") });
+});
+
+test.each([
+  [["--public", "--user", "ada"], "--user would protect nothing"],
+  [["--user", "ada", "--role", "clerk"], 'no role "clerk"'],
+  [["--public", "--app", "sealane/log"], "Leave out --public"],
+])("found refuses %j", async (flags, why) => {
+  const folder = join(tmpdir(), `sealane-never-${process.pid}`);
+  expect(await command(["found", folder, ...flags])).toMatchObject({ code: 2, err: expect.stringContaining(why) });
+});

@@ -37,7 +37,7 @@ test.concurrent("an uncaught error is one line", async ({ onTestFinished }) => {
 
 test.runIf(process.platform === "linux")("clients cannot use up the file descriptors", async ({ onTestFinished }) => {
   const dir = await mkdtemp(join(tmpdir(), "sealane-process-"));
-  const args = ["start", "--data-dir", dir, "--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"];
+  const args = ["start", "--public", "--data-dir", dir, "--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"];
   // Node.js opens many modules at once, so it needs up to 200 descriptors to load a node.
   const node = await started(launch(args, {}, ["sh", "-c", 'ulimit -n 320 && exec "$@"', "sh"]));
   const sockets = [];

@@ -73,6 +73,7 @@ test.each([
   ["data-dir: ~ada/a", "home of a user"],
   ["election-timeout: 5", "(5ms) must be at least 3 times --heartbeat (100ms)"],
   ["election-timeout: 3s\nheartbeat: 2s", "--election-timeout (3s) must be at least 3 times --heartbeat (2s)"],
+  ["app: sealane/log\npublic: true", "Give only one of them"],
   ["web: 127.0.0.1:1", "needs all four"],
   ["api: 0.0.0.0:1", "Use --published-api"],
   ["api: 127.0.0.1:1\nnode: 127.0.0.1:1", "both use port 1"],

@@ -45,6 +45,8 @@ export async function followTutorial(user: Shell): Promise<void> {
   const steps = blocks.flatMap(([, type, text]) => (type === "text" ? [] : type === "diff" ? edit(text) : text));
   const output = await paste(steps, user);
   expect(output).toMatch(/Tests +2 passed/);
+  // A command may say that it waits for the nodes, which the tutorial has just started.
+  expect(output.split("\n").filter((line) => /^(sealane: (?!waiting for)|warning)|Warning: /.test(line))).toEqual([]);
   for (const [, type, text] of blocks)
     if (type === "text") for (const line of text.split("\n")) expect(output).toContain(line);
 }

@@ -3,7 +3,7 @@
 import type { AttestationOptions, NewService, WebOptions } from "@sealane/node";
 import { defaultTimeouts, HEARTBEATS_PER_ELECTION_MIN, NODE_DEFAULTS } from "@sealane/node/defaults";
 import { Option } from "commander";
-import { moduleOf } from "../app.js";
+import { LOG_APP, moduleOf } from "../app.js";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { usageError } from "../cli-error.js";
 import { durationText } from "../durations.js";
@@ -67,6 +67,8 @@ export function curveOption(): Option {
 export async function checkNodeFlags(flags: Partial<NodeFlags>): Promise<void> {
   await checkChoosers(settingsIn(flags));
   checkAddresses(flags);
+  if (flags.public === true && flags.app === LOG_APP)
+    throw usageError(`--app ${LOG_APP} closes the service, and --public opens it. Give only one of them`);
   const { heartbeat = NODE_DEFAULTS.heartbeatMs, readLease } = flags;
   const { electionTimeout = defaultTimeouts(heartbeat, readLease !== undefined).electionTimeoutMs } = flags;
   if (electionTimeout < HEARTBEATS_PER_ELECTION_MIN * heartbeat) {

@@ -73,7 +73,7 @@ export async function runNode(
     await io.tuneForNode?.();
     const resumed = await holdsNode(flags.dataDir, attestation);
     const logger = await makeLogger(io, flags.logLevel ?? "warn", flags.logJson === true);
-    const app = flags.app === undefined ? undefined : await readApp(flags.app);
+    const app = flags.app === undefined ? undefined : await readApp(flags.app, flags.public);
     const older = await olderProject(flags.app);
     if (older !== undefined) logger.warn({ event: "older-project" }, older);
     const given = flags.archive && (await openArchives(flags.archive, attestation !== undefined));

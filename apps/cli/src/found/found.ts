@@ -9,7 +9,7 @@ import { nodeDisk, unlessMissing, writeAtomically } from "@sealane/ledger/files"
 import { syncNewName } from "@sealane/ledger/files/internal";
 import { NODE_FILES } from "@sealane/ledger/names/internal";
 import { foundNodes, type MemberOptions, type NewService } from "@sealane/node";
-import { FIRST_USER, mayBePublic, unknownRoleText } from "@sealane/node/internal";
+import { FIRST_USER, unknownRoleText } from "@sealane/node/internal";
 import { errorCode, formatAddress } from "@sealane/wire";
 import type { GovernanceAction } from "@sealane/wire/api";
 import { AUDIT_APP, LOG_APP, moduleOf, readApp } from "../app.js";
@@ -41,11 +41,9 @@ export async function found(io: Io, given: string, typed: FoundFlags): Promise<v
   if (!(await lstat(dirname(target)).catch(unlessMissing)))
     throw new CliError(`the directory "${dirname(folder)}" does not exist. Make it first`);
   if (typed.role !== undefined && typed.user === undefined) throw usageError("--role needs --user");
-  const app = typed.app === undefined ? undefined : await readApp(typed.app);
+  const app = typed.app === undefined ? undefined : await readApp(typed.app, typed.public);
   const appName = app?.name;
   const isLog = moduleOf(typed.app) === undefined && typed.public !== true;
-  if (typed.public === true && app !== undefined && !mayBePublic(app))
-    throw usageError("this application decides by itself who may call it. Leave out --public");
   if (typed.user !== undefined && !isLog && (app?.authenticate.length ?? 0) === 0)
     throw usageError(
       `--user would protect nothing, because ${app ? "this application" : "a public service"} asks for no key`,

@@ -38,6 +38,13 @@ export async function keyLines({ serviceUrl, settingFile }: LogFacts, showsKey: 
   ];
 }
 
+/** The key stays in its file, because other users of the machine can read a command line. */
+export function firstWriteLines({ serviceUrl, settingFile }: LogFacts): string[] {
+  if (settingFile === null) return [];
+  const put = `sealane put ship-1 42 --url ${shell.word(serviceUrl)} --user-api-key ${shell.word(settingFile)}`;
+  return ["The node runs until you press Ctrl-C. Try it in another terminal:", `  ${put}`];
+}
+
 /** Says how to add a node, until there are enough. */
 export function growthLines(node: RunningNode, dataDir: string): string[] {
   const setting = settingOf(node);
