@@ -26,7 +26,10 @@ export async function followFirstBlock(user: Shell, from: string): Promise<void>
   );
 }
 
-/** A block `diff` becomes an edit of the application. A block `text` is a part of the output. */
+/**
+ * A block `diff` becomes an edit of the application. A block `text` is a part of the output. No
+ * command and no node may print a warning.
+ */
 export async function followTutorial(user: Shell): Promise<void> {
   const blocks = [...(await readFile(join(ROOT, "docs/tutorial.md"), "utf8")).matchAll(/^```(\w+)\n(.*?)^```$/gms)];
   const edit = (diff: string): string => {
@@ -43,7 +46,8 @@ export async function followTutorial(user: Shell): Promise<void> {
       fs.writeFileSync("src/app.ts", text);\nEND\nnpm run check`;
   };
   const steps = blocks.flatMap(([, type, text]) => (type === "text" ? [] : type === "diff" ? edit(text) : text));
-  const output = await paste(steps, user);
+  const output = await paste(["exec 2>&1", ...steps.flatMap((step) => [step, "cat *.log 2>/dev/null || true"])], user);
+  expect(output.match(/^(sealane: (?!waiting )|\(node:\d+\) |\s*warning:).*/gm)).toBeNull();
   expect(output).toMatch(/Tests +2 passed/);
   // A command may say that it waits for the nodes, which the tutorial has just started.
   expect(output.split("\n").filter((line) => /^(sealane: (?!waiting for)|warning)|Warning: /.test(line))).toEqual([]);
