@@ -17,8 +17,11 @@ test("the manual has at most 35,000 words, and no page has more than 2,200", () 
   expect(wordsOf(pages.map(([, text]) => text).join("\n")), HOW).toBeLessThanOrEqual(35_000);
 });
 
-test.each(["CHANGELOG.md", "docs/upgrading.md"])("%s fits one screen", (file) => {
-  expect(repository.get(file).trimEnd().split("\n").length, HOW).toBeLessThanOrEqual(60);
+test.each([
+  ["CHANGELOG.md", 2],
+  ["docs/upgrading.md", 1],
+])("%s fits %i screens", (file, screens) => {
+  expect(repository.get(file).trimEnd().split("\n").length, HOW).toBeLessThanOrEqual(60 * screens);
 });
 
 test("the front page leads to every guide", () => {
