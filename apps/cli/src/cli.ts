@@ -155,6 +155,9 @@ async function usageMessage(error: CommanderError, argv: readonly string[], io: 
     .replace(/^error: (command-argument value )?/, "")
     .replace(/^required option '(.+)' not specified$/, "$1 is missing")
     .replace(/\.$/, "");
+  const isOwnCommand = program.commands.some((each) => each.name() === argv[1]);
+  if (code === "commander.unknownCommand" && path.length > 0 && isOwnCommand)
+    return `"sealane ${argv[0]}" has no command '${argv[1]}'. Did you mean \`sealane ${argv[1]}\`?`;
   const mayBeData = path.at(-1)?.registeredArguments.length !== 0 && !what.includes("Did you mean");
   if (code === "commander.unknownOption" && mayBeData)
     return `${what}. If it is a key or another argument, put the options first, then "--", then the arguments. ${help} for the options`;

@@ -107,6 +107,16 @@ test("a receipt with claims verifies in both forms", async () => {
   }
 });
 
+test.each(["proof", "receipt", "checkpoint"])(
+  "`%s verify` fails, and names the command that does that",
+  async (group) => {
+    expect(await command(group, "verify", "file", ...service)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining("`sealane verify`"),
+    });
+  },
+);
+
 test("a COSE receipt may also be bytes", async () => {
   const file = await receiptFile("text", "2.2", "--cose");
   await writeFile(join(dir, "bytes"), Buffer.from(await readFile(file, "utf8"), "base64"));

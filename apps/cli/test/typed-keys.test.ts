@@ -88,7 +88,10 @@ test("each key of a list gets its own proof, and quotes are never dropped in sil
     });
   }
   for (const asked of ['state --prefix "only/"', 'get "only"'])
-    expect((await run(`proof ${asked} --map words`)).err).toContain("does not have the quotes");
+    expect(await run(`proof ${asked} --map words`)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining("does not have the quotes"),
+    });
   const [, advised] = /ask for a file about (".*")/.exec((await run('verify --map words --key "only"')).err);
   await run(`proof get ${advised} --map words`);
   expect((await run('verify --map words --key "only"')).code).toBe(0);

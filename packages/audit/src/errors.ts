@@ -23,7 +23,7 @@ export type AuditErrorCode =
   | "held"
   /** `erase` has left the events that its report names, or `history` may lack some of the row. */
   | "incomplete"
-  /** The report would have values that are omitted, or that it does not show. See `hiddenValues`. */
+  /** The report would have values that are omitted, or that it hides. See `hiddenValues`. */
   | "hidden-values"
   /** A restore has undone a hold or a setting. Nothing was removed. Decide it again. */
   | "undone"

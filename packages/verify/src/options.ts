@@ -56,7 +56,7 @@ export function requireValid(options: VerifyOptions): void {
   const { asked, witnesses, timestamps, ledger } = options ?? {};
   checkOptions('"asked"', asked, anyOf("map", "key", "row", "prefix", "log", "table", "since", "until", "at"));
   checkOptions('"witnesses"', witnesses, anyOf("policy", "log", "recent"));
-  checkOptions('"recent"', witnesses?.recent, anyOf("now", "ageMax"));
+  checkOptions('"recent" of "witnesses"', witnesses?.recent, anyOf("now", "ageMax"));
   checkOptions('"timestamps"', timestamps, anyOf("authority", "delayMsMax", "pauseMsMax"));
   checkOptions('"ledger"', ledger, anyOf("root", "serviceIds"));
   for (const [name, [expected, fits]] of Object.entries(RULES)) {

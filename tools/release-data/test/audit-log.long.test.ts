@@ -10,7 +10,7 @@ import { errorCode } from "@sealane/wire";
 import { expect, onTestFinished, test } from "vitest";
 import { verifyInPython } from "../../../packages/verify/test/python.js";
 import { SHOP } from "../src/make-audit-log.js";
-import { hasEmbedded } from "../src/programs.js";
+import { hasEmbedded, hasLogs } from "../src/programs.js";
 import { dataOf, freeAddress, programsOf, RELEASES } from "./support.js";
 import { todayIn } from "./today.js";
 
@@ -95,7 +95,7 @@ test.each(RELEASES.filter(hasEmbedded))(
     expect(await audit.check(NEVER_LATE)).toMatchObject({ erased, expired, problems: 0 });
     expect(await audit.status()).toMatchObject({
       waiting: 0,
-      holds: ["case-12"],
+      holds: hasLogs(release) ? ["case-12", "case-13"] : ["case-12"],
       tables: [{ table: "public.invoices", state: "watched", omit: ["pin"], person: "customer" }],
     });
     await expect(audit.erase("Zoë")).rejects.toMatchObject({ code: "held" });

@@ -42,7 +42,7 @@ const FITTING: readonly (readonly [flag: "list" | "details" | "claims" | "with" 
     ["policy", ["receipt", "proof", "audit-file", "witness-proof", "checkpoint"]],
   ];
 
-/** @throws {Refusal} unless the file is valid and meets the demands, {CliError} for a wrong flag. */
+/** @throws {Refusal} unless the file is valid and meets the demands, {CliError} for a bad flag. */
 export async function judgeFile(io: Io, file: EvidenceFile, flags: JudgeFlags): Promise<Checked<Kind>> {
   requireFitting(file, flags);
   if (file.kind === undefined && (flags.serviceCert ?? flags.policy) === undefined) {

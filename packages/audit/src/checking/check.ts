@@ -38,8 +38,8 @@ export interface Report {
   /** These rows were erased in the log. It has found them, but could not compare their values. */
   readonly uncompared?: readonly { readonly table: string; readonly rows: number }[];
   /**
-   * It is there if a `quick` check has continued from the last one, and has left a part out. `erased`,
-   * `expired`, `lost`, `acknowledged` and `uncompared` then count only among what it has read.
+   * It is there if a `quick` check has continued from the last one, and has left a part out.
+   * `erased`, `expired`, `lost`, `acknowledged` and `uncompared` then count only what it has read.
    */
   readonly partial?: {
     /** How many events it has read, and how many of those were new. */

@@ -85,7 +85,7 @@ export class HiddenValues {
       if (rows.some((row) => (row?.[slot - 1] ?? null) !== null)) throw columnError(event, table, name, why);
   }
 
-  /** @throws {AuditError} `hidden-values` if only a version that the page hides could name the row. */
+  /** @throws {AuditError} `hidden-values` if only a hidden version could name the row. */
   requireKeyShown(): void {
     if (this.#hasKeptRow && !this.#showsKey) throw earlierVersionError();
   }

@@ -39,7 +39,7 @@ export interface TableStatus {
   readonly omit: readonly string[];
   /** The log says only that an update has changed these columns. */
   readonly undecided: readonly string[];
-  /** Whether a column of the primary key is not logged. The log then knows a row only as a whole. */
+  /** Whether a column of the primary key is not logged. The log then knows only whole rows. */
   readonly omitsKey: boolean;
   readonly person: string | null;
   readonly kind: string | null;
