@@ -92,7 +92,7 @@ test("archived entries are checked, backed up and restored, and those that are g
   });
   const loss = "lost: committed entries up to 9000 at least";
   expect((await command("recover", "--dry-run", "--data-dir", dataDir)).out).toContain(loss);
-  expect(await preview("node")).toMatchObject({
+  expect(await preview("node", "--starts-at", "9000")).toMatchObject({
     code: 1,
     out: expect.stringContaining(loss),
     err: expect.stringContaining("--to"),

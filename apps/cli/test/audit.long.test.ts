@@ -210,7 +210,7 @@ describe("sealane audit", () => {
     const row = ["--table", "User", "--key", "x,y", "--key", "1"];
     expect(await exported(0, row, row)).toContain("is complete: 1 event");
     await psql("-c", `alter table "User" add pin text; update "User" set pin = 'secret'`);
-    expect(await audit(1, "status")).toMatch(/needs a decision on pin\n.*"omit" or "reveal"/);
+    expect(await audit(1, "status")).toMatch(/needs a decision on pin\n.*"omit" or "reveal"/s);
     expect(await audit(0, "history", "User", "x,y", "1")).toMatch(/ {2}pin has changed \(not logged\)$/);
     await attachUser(0, "{ reveal: pin }");
     await attachUser(0, "{ omit: pin }");

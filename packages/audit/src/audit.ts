@@ -208,7 +208,12 @@ export class Audit {
   erase(person: string, options?: EraseOptions): Promise<number>;
   async erase(subject: Selection | string, options: SelectionOptions | EraseOptions = {}): Promise<number> {
     // The signatures above say which options go with which subject.
-    if (typeof subject !== "object" || subject === null) return this.#erasePerson(subject, options as EraseOptions);
+    if (typeof subject !== "object" || subject === null) {
+      const answers = ["erase", "keep"];
+      const known = { ...OF_A_REMOVAL, kind: ANY, withoutKind: answers, withoutPerson: answers, keep: ANY };
+      requireOptions("erase", options as EraseOptions, known);
+      return this.#erasePerson(subject, options as EraseOptions);
+    }
     requireOptions("erase", options as SelectionOptions, OF_A_REMOVAL);
     requireOptions("the query of erase", subject, { select: ANY, values: ANY });
     const selection = requireSelection(subject);
@@ -220,9 +225,6 @@ export class Audit {
   }
 
   async #erasePerson(person: string, options: EraseOptions): Promise<number> {
-    const answers = ["erase", "keep"];
-    const known = { ...OF_A_REMOVAL, kind: ANY, withoutKind: answers, withoutPerson: answers, keep: ANY };
-    requireOptions("erase", options, known);
     if (typeof person !== "string") throw misuse(new TypeError("name the person as text, as the column shows it"));
     const { keep = [] } = options;
     if (!Array.isArray(keep) || !keep.every((why) => KEEPABLE.includes(why)))

@@ -1,5 +1,5 @@
 export { attach, attachSql } from "./attach.js";
-export { Audit, type AuditEvent, type CheckOptions } from "./audit.js";
+export type { Audit, AuditEvent, CheckOptions } from "./audit.js";
 export type { Acknowledgeable, Report } from "./checking/check.js";
 export type { Finding } from "./checking/findings.js";
 export type { Database } from "./database.js";

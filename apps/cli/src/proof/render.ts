@@ -15,12 +15,12 @@ export function descriptionLines({ title, fields, parts }: Omit<Description, "is
 /** What the maker of a file has typed, and would give `sealane verify` too. */
 export type MakersFlags = Pick<VerifyOptions, "acceptedRecoveries" | "asked">;
 
-/** @param verdict - It was made without the maker's flags. */
+/** @param verdict - It was made without the maker's flags, and perhaps without a clock. */
 export function descriptionOf(verdict: Valid, flags: MakersFlags = {}): Description {
-  if ((flags.acceptedRecoveries ?? flags.asked) === undefined)
-    return { ...verdict, isWhole: verdict.result === "proven" };
   const { witnessed, dated, parts } = verdict;
-  return { ...describeFinding(verdict, { witnessed, dated, ...flags, now: Date.now(), limits: [] }), parts };
+  const own = describeFinding(verdict, { witnessed, dated, ...flags, now: Date.now(), limits: [] });
+  const limits = own.isWhole || verdict.result !== "proven" ? [] : own.parts.filter(({ isLimit }) => isLimit);
+  return { ...own, parts: [...limits.filter(({ text }) => !parts.some((part) => part.text === text)), ...parts] };
 }
 
 /** A maker who has typed the bytes of the file needs no codec. @returns undefined for any other. */

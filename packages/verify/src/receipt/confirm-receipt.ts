@@ -5,7 +5,7 @@ import { isOtherSigner, ReceiptError } from "./errors.js";
 import type { ReceiptFacts } from "./facts.js";
 import type { FormerIdentity } from "./identities.js";
 import { type ReceiptStatement, statementOf } from "./statement.js";
-import { type VerifyReceiptOptions, verifyReceipt } from "./verify-receipt.js";
+import { receiptOptionsOf, type VerifyReceiptOptions, verifyReceipt } from "./verify-receipt.js";
 
 export interface ConfirmReceiptOptions extends VerifyReceiptOptions, KeyHistory {}
 
@@ -57,7 +57,7 @@ export async function checkReceipt(
 
 /** @returns The error, if all that is wrong with the receipt is that another key signed it. */
 function signedBy(receipt: Uint8Array | string, options: VerifyReceiptOptions): Promise<ReceiptFacts | ReceiptError> {
-  return verifyReceipt(receipt, options).catch((error: unknown) => {
+  return verifyReceipt(receipt, receiptOptionsOf(options)).catch((error: unknown) => {
     if (isOtherSigner(error)) return error;
     throw error;
   });

@@ -14,7 +14,9 @@
  * One attack succeeds: an inner node can pass as the leaf of a type 0 entry. So the receipt of such
  * an entry proves only that the leaf is in the tree (see `ReceiptFacts`).
  */
+
 import { concatBytes, equalBytes, hex, utf8 } from "@sealane/wire";
+import { ANY, checkOptions } from "@sealane/wire/internal";
 import { COSE_ALGORITHMS, type CoseSign1, coseSignedBytes } from "../cose/cose-sign1.js";
 import { readServices, unwrapReceipt } from "./as-given.js";
 import {
@@ -45,6 +47,11 @@ export interface VerifyReceiptOptions {
   readonly claims?: Uint8Array;
 }
 
+/** Takes the options of `verifyReceipt` from those of a larger check. */
+export function receiptOptionsOf({ crypto, serviceCertificate, claims }: VerifyReceiptOptions): VerifyReceiptOptions {
+  return { crypto, serviceCertificate, ...(claims && { claims }) };
+}
+
 /**
  * Verifies a receipt in JSON or COSE form.
  * @param receipt - JSON as text, UTF-8 or UTF-16, or COSE as bytes or in base64. At most
@@ -60,6 +67,7 @@ export async function verifyReceipt(
   receipt: Uint8Array | string,
   options: VerifyReceiptOptions,
 ): Promise<ReceiptFacts> {
+  checkOptions("verifyReceipt", options, { crypto: ANY, serviceCertificate: ANY, claims: ANY });
   const services = readServices(options.serviceCertificate);
   const read = readReceipt(unwrapReceipt(receipt));
   let refusal: unknown;

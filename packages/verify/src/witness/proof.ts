@@ -11,7 +11,7 @@ import { unwrapReceipt } from "../receipt/as-given.js";
 import type { ReceiptFacts } from "../receipt/facts.js";
 import { RECEIPT_BYTES_MAX } from "../receipt/read-receipt.js";
 import type { ReceiptStatement } from "../receipt/statement.js";
-import { type VerifyReceiptOptions, verifyReceipt } from "../receipt/verify-receipt.js";
+import { receiptOptionsOf, type VerifyReceiptOptions, verifyReceipt } from "../receipt/verify-receipt.js";
 import { type LogCheckpoint, openCheckpoint, parseCheckpoint, verifyCosignatures } from "./checkpoint.js";
 import { WitnessError } from "./errors.js";
 import { readBytes, readHash, readNumber, splitAtNote } from "./fields.js";
@@ -59,7 +59,7 @@ export async function buildWitnessProof(
   log: LogSource,
   options: VerifyReceiptOptions,
 ): Promise<string> {
-  const facts = await verifyReceipt(receipt, options);
+  const facts = await verifyReceipt(receipt, receiptOptionsOf(options));
   const txId = transactionOf(facts);
   const note = await readNote(log);
   const tiles = await tilesWith(facts, log, parseCheckpoint(note));
@@ -81,7 +81,7 @@ export async function buildWitnessProof(
 export async function verifyWitnessProof(proof: string, options: VerifyWitnessProofOptions): Promise<WitnessedFacts> {
   const parsed = parseProof(proof);
   if (parsed.extra === undefined) throw new WitnessError("malformed", "the proof has no receipt");
-  const receipt = await verifyReceipt(parsed.extra, options);
+  const receipt = await verifyReceipt(parsed.extra, receiptOptionsOf(options));
   const transactionId = transactionOf(receipt);
   if (transactionId.seqno !== parsed.index)
     throw new WitnessError("not-included", "the proof is for another transaction than its receipt");
