@@ -63,7 +63,7 @@ test.skipIf(process.platform === "win32")(
 test.skipIf(process.platform === "win32")("a service without flags takes the printed write, and no other", async () => {
   const dir = await mkdtemp(join(tmpdir(), "first steps-"));
   onTestFinished(() => rm(dir, { recursive: true }));
-  const told = await start(["start", "--data-dir", dir], /sealane join/);
+  const told = await start(["start", "--data-dir", dir], /Other machines/);
   const put = told.find((line) => line.includes("sealane put")) ?? "";
   expect(await typed(put)).toMatchObject({ code: 0, err: "" });
   const stranger = await typed(put.replace(/ --user-api-key.*/, ""));
