@@ -105,7 +105,7 @@ onLinux("on Kubernetes, pod 0 comes back after the loss of its volume", async ()
   await admit(2, 0);
   expect(await command(["put", "ship", "2"], "", through(0))).toMatchObject({
     code: 1,
-    err: expect.stringMatching(/API key/),
+    err: expect.stringMatching(/--user-api-key/),
   });
   expect(await command(["put", "ship", "1"], "", asUser(0))).toMatchObject({ code: 0 });
 
@@ -169,7 +169,7 @@ onLinux("with systemd, three founded nodes start, and a fourth can read its cert
   const id = await untilKnown(later, { ...env, SEALANE_USER_API_KEY: join(dir, "user.key") });
   expect(await command(["put", "ship", "1"], "", env)).toMatchObject({
     code: 1,
-    err: expect.stringMatching(/API key/),
+    err: expect.stringMatching(/--user-api-key/),
   });
   for (const name of ["alice", "bob"]) await shell(`sealane trust ${id} --member-key members/${name}/signing.pem`, env);
   await untilReady(`${NETWORK}.4`);

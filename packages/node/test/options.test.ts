@@ -65,6 +65,11 @@ test.runIf(LISTEN.host !== "127.0.0.1")("with port 0, a node that continues move
   expect(parseAddress(node.apiAddress)).toEqual({ ...parseAddress(first.node.apiAddress), host: LISTEN.host });
 });
 
+test("a node listens at one address and publishes another", async () => {
+  const { node } = await found({ node: { ...LISTEN, published: `${LISTEN.host}:7001` } });
+  expect(node.nodeAddress).toBe(`${LISTEN.host}:7001`);
+});
+
 test("a cluster refuses a directory with more nodes", async () => {
   const dir = await temporaryDir();
   await (await startCluster({ dir, nodes: 2 })).stop();

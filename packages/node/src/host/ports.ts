@@ -89,13 +89,17 @@ export class Ports {
       onPeerDown: handlers.handlePeerDown,
       onLink: linkWatch(problems),
     };
-    const transport = await tcp({ self: keys.id, listen: listen.node, bufferBytesMax: PEER_BYTES_MAX, ...links }).catch(
-      (cause: unknown) => {
-        if (!(cause instanceof TransportError)) throw cause;
-        const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";
-        throw new NodeError(code, cause.message, { cause });
-      },
-    );
+    const { host, port } = listen.node;
+    const transport = await tcp({
+      self: keys.id,
+      listen: { host, port },
+      bufferBytesMax: PEER_BYTES_MAX,
+      ...links,
+    }).catch((cause: unknown) => {
+      if (!(cause instanceof TransportError)) throw cause;
+      const code = cause.code === "address-in-use" ? "address-in-use" : "bad-address";
+      throw new NodeError(code, cause.message, { cause });
+    });
     let api: ApiServer | undefined;
     try {
       const waiting = () => (at.awaitsShares ? joinerIdentity(suite, keys, at.api.host) : undefined);
