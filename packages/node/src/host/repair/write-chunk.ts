@@ -1,7 +1,7 @@
 /** Puts the right bytes of a chunk on the disk. A crash at any step leaves no byte worse. */
 import { join } from "node:path";
 import { type Disk, ledgerFile, writeAtomically } from "@sealane/ledger/files";
-import { equalBytes } from "@sealane/wire";
+import { equalBytes, errorCode } from "@sealane/wire";
 import { getU32 } from "@sealane/wire/codec";
 import type { Content } from "../past/own-chunks.js";
 
@@ -37,7 +37,10 @@ export async function headerFor(disk: Disk, path: string, { bytes }: Content, kn
   const header = bytes.subarray(0, HEADER_BYTES);
   const offset = header.length < HEADER_BYTES || getU32(header, 4) > 0 ? 0 : getU32(header, 0);
   if (offset < known) return new Uint8Array(HEADER_BYTES);
-  const position = await (await ledgerFile(disk, path, "")).read(offset, 4);
+  const position = await (await ledgerFile(disk, path, "")).read(offset, 4).catch((error: unknown) => {
+    if (errorCode(error) !== "EIO") throw error;
+    return new Uint8Array(); // A table in a bad sector is of no use.
+  });
   return position.length === 4 && getU32(position, 0) === HEADER_BYTES ? header : new Uint8Array(HEADER_BYTES);
 }
 
