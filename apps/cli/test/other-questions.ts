@@ -200,7 +200,8 @@ async function answersTo({ name, id, type, typed, bytes, today, others, time, ot
   const fromLedger = async (given) => {
     const [since, until] = [new Date(time.since), new Date(time.at)];
     if (type === "get") return (await proveFromLedger({ ...files, map: name, key: given, at: until })).proof;
-    return (await exportFromLedger({ ...files, map: name, prefix: given, since, until }).next()).value.page;
+    const scope = given.length === 0 ? {} : { prefix: given };
+    return (await exportFromLedger({ ...files, map: name, ...scope, since, until }).next()).value.page;
   };
 
   for (const hex of new Set([bytes, ...others, Buffer.from(typed), Buffer.from(`${id}`)].map(hexOf))) {

@@ -60,10 +60,10 @@ export async function expectVerdicts(
   for (const verdict of verdicts.map(ofVerify)) {
     // A cosignature grows older.
     const lasting = JSON.parse(JSON.stringify(verdict, (name, value) => (name === "ageSeconds" ? undefined : value)));
-    // Releases up to 0.6.0 show a log by the prefix of its keys.
+    // Releases up to 0.6.0 show a single log by the prefix of its keys.
     for (const line of lasting.lines.filter(({ title }) => typeof title === "string"))
       line.title = line.title.replace(
-        /under the prefix "([^"/]*)\/"/,
+        /(?<!logs, without a gap, )under the prefix "([^"/]*)\/"/,
         (_, name) => `in the log "${decodeURIComponent(name)}"`,
       );
     const today = await todayIn(dir).verdict(...verdict.args);
