@@ -61,7 +61,7 @@ export class Auditor {
       [random.pick(KEYS), ""],
       random.chance(0.5) ? [some(1), ""] : ["", some(1)],
     ]);
-    const times = put?.length === 2 && random.chance(0.1) ? LONG_TIMES : 1;
+    const times = KEYS.includes(put ?? "") && random.chance(0.1) ? LONG_TIMES : 1;
     const sent = this.#now;
     this.#send("POST", `/notes?put=${put}&remove=${remove}&value=v${this.#count++}&times=${times}`, (text) =>
       this.written.push({ txId: parseTxId(JSON.parse(text).txId), sent, answered: this.#now }),
