@@ -23,6 +23,7 @@ import { type Hold, hold, holdSelected, type ReleaseOptions, release } from "./r
 import type { DryRun } from "./removing/removal.js";
 import { vacuum } from "./removing/room.js";
 import { requireSelection, type Selection } from "./removing/selection.js";
+import { requireLinksDecided } from "./removing/undecided.js";
 import type { Restored } from "./restoring/restore.js";
 import { requireDecided } from "./restoring/undone.js";
 import { SCHEMA_VERSION } from "./sql/tables.js";
@@ -220,6 +221,7 @@ export class Audit {
     return this.#deciding(async () => {
       await requireDecided(this.#log);
       await this.#prepareView();
+      await requireLinksDecided(this.#log, false);
       return eraseSelected(this.#log, selection, options as SelectionOptions);
     });
   }
@@ -232,6 +234,7 @@ export class Audit {
     return this.#deciding(async () => {
       await requireDecided(this.#log);
       await this.baseline(); // A migration may have changed whose a row is.
+      await requireLinksDecided(this.#log, true);
       return erase(this.#log, person, options);
     });
   }
@@ -258,7 +261,9 @@ export class Audit {
     return this.#deciding(async () => {
       await requireDecided(this.#log);
       if (!dryRun) await this.#updateFunctions();
-      return expire(this.#log, await this.#now(true), options);
+      const now = await this.#now(true);
+      await requireLinksDecided(this.#log, false);
+      return expire(this.#log, now, options);
     });
   }
 

@@ -27,6 +27,8 @@ export type AuditErrorCode =
   | "hidden-values"
   /** A restore has undone a hold or a setting. Nothing was removed. Decide it again. */
   | "undone"
+  /** A new column has a foreign key, and is neither omitted nor revealed. Nothing was removed. */
+  | "undecided"
   /** Neither the database nor the ledger has a hold of that name. */
   | "no-hold"
   /** The log has never watched that table or row. */

@@ -259,3 +259,19 @@ test("a virtual column cannot be the person, because no trigger can read it", as
   await expect(own.erase("a:1", { kind: "guest" })).rejects.toThrow("virtual column");
   expect((await own.check()).findings).toMatchObject([{ problem: "unerasable" }]);
 });
+
+test("nothing is removed while an undecided column may lead to a held or an erased person", async () => {
+  await database.exec(`drop schema sealane_audit cascade;
+    create table buyers (id int primary key); create table sales (id int primary key); insert into buyers values (1)`);
+  const given = { ...options, name: "sales", relay: false };
+  const own = await attach({ ...given, tables: { buyers: { person: "id", omit: [] }, sales: { omit: [] } } });
+  onTestFinished(() => own.close());
+  await database.exec("alter table sales add buyer int references buyers; insert into sales values (1, 1)");
+  const expire = () => own.expire({ before: new Date(0) });
+  await expect(own.erase("1")).rejects.toMatchObject({ code: "undecided" });
+  await expire();
+  await own.hold("case", { person: "1" });
+  await expect(expire()).rejects.toMatchObject({ code: "undecided" });
+  await (await attach({ ...given, tables: { sales: { reveal: ["buyer"] } } })).close();
+  await expire();
+});

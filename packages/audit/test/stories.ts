@@ -3,6 +3,7 @@
  * rows have words such as "held street", which say what must become of their events.
  */
 import { expect } from "vitest";
+import type { Watched } from "../src/index.js";
 
 export const SHOP = `create table customers (id int primary key, name text);
   create table orders (id int primary key, customer int references customers on delete set null, name text)`;
@@ -27,6 +28,14 @@ export const RETAGGINGS = [
   rebuild("customer"),
 ];
 
+/** The stories add these columns, and the log has them from their first value. */
+const ADDED = ["next", "seller", "mail", "joined", "user_id", "buyer", "owner", "former"];
+
+function revealing(tables: Record<string, Watched>): Record<string, Watched> {
+  const reveal = (watched: Watched) => ADDED.filter((name) => !watched.omit?.includes(name));
+  return Object.fromEntries(Object.entries(tables).map(([name, each]) => [name, { reveal: reveal(each), ...each }]));
+}
+
 /** A step is SQL, the settings of tables, or a function. The log compares the tables first. */
 export async function told(server, [schema, ...steps]) {
   const shop = await server.newDatabase(schema);
@@ -34,7 +43,7 @@ export async function told(server, [schema, ...steps]) {
     await shop.audit?.baseline();
     if (typeof step === "string") await shop.app.query(step);
     else if (typeof step === "function") await step(shop, server);
-    else shop.audit = await shop.open({ tables: step });
+    else shop.audit = await shop.open({ tables: shop.audit ? step : revealing(step) });
   }
   return shop;
 }
