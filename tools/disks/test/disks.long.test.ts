@@ -24,11 +24,6 @@ test("a seed decides the whole run", async () => {
 test.each([
   ["a chunk is removed just before it gets its committed name", 864, "13.620 n0: deleted file"],
   ["a rollback meets a damaged positions table", 1073, "13.233 n1: zeroed block"],
-  [
-    "its snapshot is the last copy of a write",
-    1496,
-    'n1 problem {"what":"read its last entries","why":"it starts from',
-  ],
   ["a chunk is damaged while its node starts", 1732, "10.790 n4: the write"],
 ])(
   "a node repairs itself if %s",

@@ -45,6 +45,8 @@ export class ReplicatedLog {
   readonly #tell: LogListeners["tell"];
   readonly #signing: SigningPolicy;
   readonly #sealing: SealingPolicy;
+  /** That of the last `persist` which had one. */
+  #hardState: Replica["hardState"] | undefined;
   readonly #pending = new PendingAppends();
   readonly #changes: LogChanges;
   readonly #services: KnownServices;
@@ -382,15 +384,19 @@ export class ReplicatedLog {
         this.#signing.handleRollback();
         this.#changes.handleRollback(output.to);
         break;
-      case "persist":
-        if (output.hardState === undefined && this.#holdsEntriesBack) {
+      case "persist": {
+        const hasChanged = output.hardState !== undefined && this.#isNews(output.hardState);
+        const isOnlyNote = !hasChanged && output.hardState !== undefined;
+        if (isOnlyNote && this.replica.durableSeqno === this.replica.lastSeqno) break; // Nothing waits for it.
+        if (!hasChanged && this.#holdsEntriesBack) {
           this.#pending.holdToken(output.token);
           break;
         }
         this.#pending.takeHeldToken(); // acknowledging this `persist` acknowledges that one too
         this.#changes.store();
-        this.#persist(output.token, output.hardState !== undefined);
+        this.#persist(output.token, hasChanged);
         break;
+      }
       case "commit":
         this.#signing.handleCommit(this.replica.commitSeqno, nowMs);
         this.#changes.handleCommit(output.seqno, this.#reconfigures(output.seqno));
@@ -427,15 +433,23 @@ export class ReplicatedLog {
     }
   }
 
+  /** The host keeps its own notes on a reconfiguration, so those of the replica need no write. */
+  #isNews(hardState: Replica["hardState"]): boolean {
+    const before = this.#hardState;
+    this.#hardState = hardState;
+    const fields = ["view", "votedFor", "promisedMs", "gap"] as const;
+    return before === undefined || fields.some((field) => hardState[field] !== before[field]);
+  }
+
   /**
-   * With each hard state, the host notes the commit and how far the ledger is durable. That covers
-   * what the replica notes of a reconfiguration.
+   * While a reconfiguration is pending, the host also notes how far the ledger is durable. A node
+   * that lost those entries without knowing it could otherwise lead the previous configuration.
    */
   #persist(token: number, hasChanged: boolean): void {
     const { reconfiguredBy: _, ...hardState } = this.replica.hardState;
-    const { commitSeqno } = this.replica;
+    const { commitSeqno, configurations } = this.replica;
     this.#timer.handlePersist(token);
-    if (!hasChanged) this.#outputs.push({ type: "persist", token });
+    if (!hasChanged && configurations.length <= 1) this.#outputs.push({ type: "persist", token });
     // A gap that has ended is named too, so that a host may merge this into what it has stored.
     else this.#outputs.push({ type: "persist", token, hardState: { ...hardState, gap: hardState.gap, commitSeqno } });
   }
