@@ -63,7 +63,7 @@ VIEWERS = [
     "b18b862ba2dce23fbd45b0b9f7b4bcf191ebcbe93495483bfaf7fb03949f18c0",  # 0.4.0
     "6fbf2231f4a70bf402c2d2047e69e17105daea2a02b24c068602d87966b10e6c",  # 0.5.0
     "10a16411fae8d36267d65eeecb1edc8d1b68ae02e4f15e104b209c0de669ac96",  # 0.6.0
-    "10a16411fae8d36267d65eeecb1edc8d1b68ae02e4f15e104b209c0de669ac96",  # this release
+    "0f7b4602c1431969afc0e87ad7e229d4a4f974672739a4da3d8129d95070dae7",  # this release
 ]
 OTHER_VIEWER = ("its page and script are not those of this release or an earlier one. Somebody has changed them, so do "
                 "not open it in a browser. If a later release has written the file, check it with that release")
