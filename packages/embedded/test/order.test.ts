@@ -153,11 +153,10 @@ test("an asynchronous schema gets the value as it was at the call, or the call f
   const [bytes, invoice] = [Buffer.from([1]), new Invoice()];
   const calls = [ledger.append({ bytes }), ledger.append({ invoice }), ledger.append(new Invoice())];
   bytes[0] = invoice.total = 2;
-  expect((await Promise.allSettled(calls))[1].reason.message).toContain("has changed while the schema checked it");
-  expect((await all(ledger.events())).map(({ value }) => value)).toEqual([
-    { bytes: { type: "Buffer", data: [1] } },
-    { total: 1 },
-  ]);
+  const [ofBytes, ofInvoice] = await Promise.allSettled(calls);
+  expect(ofBytes.reason.code).toBe("malformed");
+  expect(ofInvoice.reason.message).toContain("has changed while the schema checked it");
+  expect((await all(ledger.events())).map(({ value }) => value)).toEqual([{ total: 1 }]);
 });
 
 test("an append that has waited for the schema of another one is not sent at its last moment", async () => {

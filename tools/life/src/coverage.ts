@@ -13,6 +13,7 @@ export const TASK_PAGES = ["operations.md", "planned-changes.md", "disasters.md"
 const OTHER_TASKS: Readonly<Record<string, string>> = {
   "The examples": "It is no task.",
   "Found a service with three members": "Every life begins with it.",
+  "Closed or public": "It is a choice at the founding. The test `closed` of the node tries each way to start.",
   "Watch it": "It changes nothing.",
 };
 
@@ -29,12 +30,12 @@ const PROMISED: Readonly<Record<string, readonly string[] | string>> = {
   "A reader that resumes misses nothing": ["readers"],
   "Changes can be proven": ["proofs", "exports", "time stamps"],
   "Kept files stay valid": ["kept files", "witnesses"],
-  "A forgotten `--app` opens nothing":
-    "On real processes, the operator forgets it with each command that starts a node.",
+  "A service is closed unless it is `--public`":
+    "On real processes, the operator forgets `--app` with each command that starts a node.",
   "A served log keeps its time stamps, witnesses and backup":
     "A life runs an application of its own. The command's test `log-life` draws the lives of a log.",
   "Members can open the ledger": ["backup"],
-  "The client reports every doubt": "It is about faults during one call. The simulations of the client cause those.",
+  "A write in doubt is `undecided`": "It is about faults during one call. The simulations of the client cause those.",
   "The client's retries execute a write once": "It is about faults during one call, too.",
   "A condition is compare-and-set": "The gathered writes between the operations fail unless each version has lasted.",
   "Writes keep their order": "The gathered writes between the operations check it.",
