@@ -77,7 +77,9 @@ test("archived entries are checked, backed up and restored, and those that are g
   expect(await verified()).toMatchObject(lacking);
   await rm(archives);
   expect(await verified()).toMatchObject(lacking);
-  expect((await command("recover", "--dry-run", "--data-dir", dataDir)).out).toContain("missing: the entries 1 to");
+  const foresee = (...flags) => command("recover", "--dry-run", "--data-dir", dataDir, ...flags);
+  expect(await foresee()).toMatchObject({ ...lacking, out: expect.stringContaining("missing: the entries 1 to") });
+  expect(await foresee("--starts-at", `${last + 1}`)).toMatchObject({ code: 0 });
 
   // A node that has heard of later commits gives no complete backup. A recovery outdates its note.
   const { view } = node.state();

@@ -73,7 +73,7 @@ test("every reader of a ledger succeeds beside a busy node with small chunks", a
       json("backup", at("backup"), "--data-dir", at("node")),
       ok("ledger", "verify", at("node"), ...secrets, "--contains", at("receipt")),
       ok("ledger", "show", at("node")),
-      ok("recover", "--dry-run", "--data-dir", at("node")),
+      ok("recover", "--dry-run", "--data-dir", at("node"), "--starts-at", `${due + 1_000_000}`), // It reads no archive.
       ok("history", "first", ...reading),
       ok("proof", "get", "first", "--at", txId, ...reading),
       ok("checkpoint", "publish", at("log"), "--ledger", at("node"), "--state-dir", at("p"), "--origin", "a.example"),

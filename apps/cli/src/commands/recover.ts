@@ -1,12 +1,15 @@
 /** `sealane recover`: continues with one node after a majority is lost for good. */
 import { type Command, Option } from "commander";
+import { CliError, usageError } from "../cli-error.js";
 import type { Io } from "../io.js";
+import { wholeNumber } from "../values.js";
 import { addCommand } from "./command.js";
 import { addNodeOptions } from "./node-options.js";
 import { type NodeFlags, runNode } from "./run-node.js";
 
 interface RecoverFlags extends NodeFlags {
   readonly dryRun?: boolean;
+  readonly startsAt?: number;
 }
 
 export function addRecover(program: Command, io: Io): void {
@@ -25,6 +28,11 @@ export function addRecover(program: Command, io: Io): void {
   addNodeOptions(command)
     .addOption(confirmation.makeOptionMandatory())
     .option("--dry-run", "only check the ledger, and say what will be lost")
+    .option(
+      "--starts-at <seqno>",
+      "with --dry-run: accept a ledger that lacks the entries before this one",
+      wholeNumber(1, Number.MAX_SAFE_INTEGER),
+    )
     .on("option:dry-run", () => confirmation.makeOptionMandatory(false))
     .action((flags: RecoverFlags) => recoverNode(io, flags));
 }
@@ -34,6 +42,7 @@ async function recoverNode(io: Io, flags: RecoverFlags): Promise<void> {
   const plan = async () =>
     (await import("../ledger/recovery-plan.js")).planRecovery(dataDir, attestation !== undefined);
   if (dryRun !== true) {
+    if (flags.startsAt !== undefined) throw usageError("--starts-at needs --dry-run");
     return runNode(io, flags, async (isHeld) => {
       // The members of an attested node see its ledger before they give their shares. And the node
       // itself says what is wrong with files that give no plan.
@@ -42,11 +51,14 @@ async function recoverNode(io: Io, flags: RecoverFlags): Promise<void> {
       return { type: "recover" };
     });
   }
-  const { kept, missing, dropped } = await plan();
+  const { kept, startsAt = 1, dropped } = await plan();
   await (await import("../ledger/recovery-plan.js")).checkRecoverable(dataDir, attestation !== undefined, flags);
+  const missing = `the entries 1 to ${startsAt - 1}`;
   const lines = [
     kept,
-    ...(missing === undefined ? [] : [missing]),
+    ...(startsAt === 1
+      ? []
+      : [`missing: ${missing}. Their values stay, but their history and proofs need an archive or a backup`]),
     ...dropped,
     "lost: everything that only the other nodes have",
     "replaced: the key of the service. The other nodes can never take part again",
@@ -56,4 +68,8 @@ async function recoverNode(io: Io, flags: RecoverFlags): Promise<void> {
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);
   }
+  if (startsAt > (flags.startsAt ?? 1))
+    throw new CliError(
+      `the ledger lacks ${missing}. A recovery works without them. To accept that, give --starts-at ${startsAt}`,
+    );
 }

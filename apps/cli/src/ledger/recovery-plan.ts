@@ -19,8 +19,8 @@ const NO_RECORD = "lost: perhaps later entries too. Only state.json could show t
 
 export interface RecoveryPlan {
   readonly kept: string;
-  /** The line about the first entries, if the node's disk lacks them. */
-  readonly missing?: string;
+  /** The first entry, if the node's disk lacks earlier ones. */
+  readonly startsAt: number | undefined;
   /** The lines about what the directory has now, and will no longer have. */
   readonly dropped: readonly string[];
 }
@@ -34,9 +34,7 @@ export async function planRecovery(dataDir: string, isAttested: boolean): Promis
     const unsigned = written === last.seqno + 1 ? `entry ${written}` : `the entries ${last.seqno + 1} to ${written}`;
     return {
       kept: `the service will have everything up to ${formatTxId(last)}`,
-      ...(startsAt !== undefined && {
-        missing: `missing: the entries 1 to ${startsAt - 1}. Their values stay, but their history and proofs need an archive or a backup`,
-      }),
+      startsAt,
       dropped: [
         ...(written > last.seqno ? [`lost: ${unsigned}, which no signature covers`] : []),
         ...(damage === undefined ? [] : [`lost: what cannot be read after that (${damage})`]),
