@@ -65,3 +65,17 @@ function isPlain(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
 }
+
+/**
+ * Whether a schema has kept all of a value. It may add members, as a default does.
+ * @param written - A value that `canonicalExactJson` takes.
+ */
+export function isKeptIn(written: unknown, read: unknown): boolean {
+  if (written === undefined) return true;
+  if (typeof written === "number" || typeof written === "bigint" || written instanceof Decimal)
+    return typeof read !== "string" && (String(written) === String(read) || Number(written) === Number(read));
+  if (typeof written !== "object" || written === null) return written === read;
+  if (typeof read !== "object" || read === null) return false;
+  if (Array.isArray(written) && !(Array.isArray(read) && read.length === written.length)) return false;
+  return Object.entries(written).every(([name, member]) => isKeptIn(member, Reflect.get(read, name)));
+}

@@ -70,3 +70,21 @@ test("a transaction refuses a map whose indexes its store does not keep", () => 
   expect(new Store([indexed]).begin().map(indexed).size).toBe(0);
   expect(new Store().read("latest").map(indexed).size).toBe(0);
 });
+
+test("a value that the schema would refuse or change is not stored, but a default may be added", () => {
+  const parse = ({ cents, name, tags = [] }) => {
+    if (!Number.isInteger(cents)) throw new TypeError("cents are whole");
+    return { cents, name: name?.trim(), tags: tags.slice(0, 1) };
+  };
+  const accounts = new Store().begin().map(map("accounts", { key: utf8Text, value: json(parse) }));
+  for (const value of [
+    { cents: 1.05 },
+    { cents: 1, note: "x" },
+    { cents: 1, name: " Ada" },
+    { cents: 1, tags: [1, 2] },
+  ])
+    expect(() => accounts.put("a", value)).toThrow(expect.objectContaining({ code: "malformed" }));
+  expect(accounts.size).toBe(0);
+  accounts.put("a", { cents: 1, name: "Ada", note: undefined });
+  expect(accounts.get("a")).toEqual({ cents: 1, name: "Ada", tags: [] });
+});

@@ -5,10 +5,12 @@
 import { type CodecRecord, type MapWrites, PUBLIC_PREFIX, type TxId, type WriteSet } from "@sealane/wire";
 import { Changes } from "./changes.js";
 import { checkKey, checkMapName, checkValue } from "./check.js";
+import type { Codec } from "./codecs.js";
 import { Copies } from "./copies.js";
 import { KvError } from "./errors.js";
 import { type Encoder, formOf, UsedForms } from "./forms.js";
 import type { Indexes } from "./indexes.js";
+import { isKeptIn } from "./json.js";
 import { ascending, idOfKey, keyOfId } from "./key-id.js";
 import {
   BLOB_OVERHEAD_BYTES,
@@ -361,10 +363,13 @@ export class TypedMap<K, V, I = unknown> extends TypedReader<K, V, I> {
     this.#transaction = transaction;
   }
 
-  /** Sets the value of a key. */
+  /**
+   * Sets the value of a key.
+   * @throws {KvError} `malformed` for JSON that the map's schema would refuse or change.
+   */
   put(key: K, value: V): void {
     const { name, key: keyCodec, value: valueCodec } = this.handle;
-    this.#transaction.putEncoded(name, keyCodec.encode(key), valueCodec.encode(value), this.handle);
+    this.#transaction.putEncoded(name, readable(keyCodec, key), readable(valueCodec, value), this.handle);
   }
 
   /** Removes a key. @returns whether it existed. */
@@ -378,6 +383,14 @@ export class TypedMap<K, V, I = unknown> extends TypedReader<K, V, I> {
     checkMapName(name);
     for (const [key] of this.#transaction.entries(name)) this.#transaction.removeEncoded(name, key, this.handle);
   }
+}
+
+/** Encodes a value. A schema runs only when JSON is read, so this reads it once. */
+function readable<T>(codec: Codec<T>, value: T): Uint8Array {
+  const bytes = codec.encode(value);
+  if (formOf(codec) !== "json" || isKeptIn(value, codec.decode(bytes))) return bytes;
+  const what = "codec refused a value that its schema would change when it is read";
+  throw new KvError("malformed", `${what}. Store what the schema returns, or let it keep the value`);
 }
 
 /** Whether everyone can read the map in the ledger. */

@@ -63,6 +63,7 @@ test.each([
   [Symbol("a"), "Symbol"],
   [Uint8Array.of(1), "Uint8Array"],
   [Buffer.from("hi"), 'toString("base64")'],
+  [JSON.rawJSON("12345678901234567890"), "rawJSON"],
   [new Money(), "private fields"],
   [new (class extends Invoice {})(), "getters"],
   [Object.create({ total: 900 }), "plain object"],

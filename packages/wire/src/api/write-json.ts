@@ -1,3 +1,4 @@
+/// <reference lib="es2026.json" />
 /**
  * Writes JSON without silently changing a value. `JSON.stringify` writes a `Set` as `{}` and `NaN`
  * as `null`, leaves functions out, and cannot write long numbers.
@@ -62,6 +63,7 @@ export function writeJson(value: unknown, missingItem?: "null"): string {
       if (!Number.isFinite(Number(part))) refuse(`${part}`);
       return numberText(Number(part));
     }
+    if (JSON.isRawJSON(part)) refuse("the result of JSON.rawJSON", "For a long number, use a bigint or a Decimal");
     if (kind !== "Object" && kind !== "Module") refuse(`a value of the type ${kind}`);
     const members = Object.entries(fieldsOf(part)).flatMap(([name, member]) => {
       const text = within(name, member);
