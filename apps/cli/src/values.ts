@@ -129,8 +129,12 @@ export function recordKey(text: string): string {
 /** Leaves room in a key for a hyphen and the line number. */
 const PREFIX_CHARS_MAX = KEY_CHARS_MAX - 16;
 
-/** The name of a log, or a prefix. An unset variable must not stand for all of them. */
-export function scopeText(text: string): string {
+/**
+ * The name of a log, or a prefix. An unset variable must not stand for all of them.
+ * @param before - Its default keeps `settings.ts` from taking the flag for a list.
+ */
+export function scopeText(text: string, before: string | undefined = undefined): string {
+  if (before !== undefined && before !== text) throw new InvalidArgumentError("It is given twice. Give only one.");
   if (text !== "") return text;
   throw new InvalidArgumentError("It is empty. Give it a value, or leave it out.");
 }

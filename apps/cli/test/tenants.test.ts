@@ -36,3 +36,8 @@ test("`events` takes the name of a log as it is, and fails for one that never ha
   expect(await command(["events", "--as", "ada", "--data-dir", folder])).toMatchObject({ code: 2, out: [] });
   expect(await events("Müller")).toMatchObject({ code: 1, err: expect.stringContaining("never had an event") });
 });
+
+test("a second --log does not replace the first", async () => {
+  const args = ["events", "--log", "acme", "--log", "acme-eu", "--data-dir", await newFolder()];
+  expect(await command(args)).toMatchObject({ code: 2, err: expect.stringContaining("given twice") });
+});

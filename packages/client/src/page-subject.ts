@@ -68,7 +68,9 @@ export async function refuseOtherLogs(
   for (const log of logs) {
     if (log === undefined || log === own || !log.startsWith(prefix) || !(await isLog(client, log, call))) continue;
     if (own === undefined)
-      throw malformed("this prefix would show every log whose name begins so. Give a log's whole name, with `log`");
+      throw malformed(
+        "this prefix would show every log whose name begins so. Give a log's whole name, with a slash after it",
+      );
     // A prefix that is no log itself, such as `customers/`, can only mean all logs below it.
     if (await isLog(client, own, call)) throw sharedPrefix(prefix);
     return;

@@ -14,6 +14,8 @@ const NAME_CHARS_MAX = KEY_CHARS_MAX - 20;
  * @throws {ClientError} `malformed`.
  */
 export function prefixIn(call: string, options: { readonly prefix?: string | undefined }): string | undefined {
+  if ("log" in options && options.log === undefined)
+    throw malformed(`${call} has got an empty "log". If you mean no single log, leave the option out`);
   if (!("prefix" in options)) return undefined;
   const { prefix = "" } = options;
   if (typeof prefix !== "string") throw malformed('"prefix" must be a text');

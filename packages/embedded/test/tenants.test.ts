@@ -101,6 +101,14 @@ test("an export from the files of a ledger shows no other log either", async () 
   expect((await Promise.all(counts)).map(({ changes }) => changes.length)).toEqual([1, 1, 1, 4]);
 });
 
+test("an undefined log does not stand for all logs", async () => {
+  const { ledger, leave } = await atStart();
+  leave();
+  const options = { log: undefined };
+  for (const call of [() => all(ledger.events(options)), () => ledger.report(options), () => ledger.append(1, options)])
+    await expect(call()).rejects.toThrow('empty "log"');
+});
+
 test.each(["", undefined])("the prefix %j is refused by every call", async (prefix) => {
   const { ledger, leave } = await atStart();
   await ledger.append(1, { prefix: "acme/" });
