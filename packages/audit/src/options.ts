@@ -38,7 +38,8 @@ export interface Watched {
   readonly omit?: readonly string[];
   /**
    * Columns that the log shall have from now on: omitted ones, and those that were added after the
-   * table was attached. It may name a column before the migration that adds it.
+   * table was attached. It may name a column before the migration that adds it. A name works once.
+   * To reveal another column that has taken it, attach with that name in `omit` first.
    */
   readonly reveal?: readonly string[];
 }

@@ -127,6 +127,48 @@ describe.concurrent.each(INSTALLERS)("if %s has installed the log", (installer) 
     await decide({ reveal: ["city"] });
     expect(await statusOf()).toMatchObject({ state: "watched", logged: ["id", "name", "town"] });
   });
+
+  test.each([
+    ["the same", "alter table users add note text", "alter table users drop note"],
+    ["new", "", "alter table users rename password to hash; alter table users rename hash to password"],
+  ])("%s settings cannot reveal a column that they omit under a former name", async (_, first, second) => {
+    const shop = await newShop(installer);
+    const { app, audit, statusOf, decide } = shop;
+    const settings = { omit: ["password"], reveal: ["note"] };
+    await app.query(first);
+    if (first !== "") await decide(settings);
+    await app.query(`${second}; alter table users rename password to note; alter table users add password text`);
+    await expect(decide(settings)).rejects.toThrow('both omits and reveals "note", which was called "password"');
+    await app.query("update users set note = 'secret 2'");
+    expect(await statusOf()).toMatchObject({ logged: ["id", "name"] });
+    expect((await exported(audit)).data + (await contentOf(shop))).not.toContain("secret");
+    await decide({ omit: ["note"] });
+    await decide({ reveal: ["note"] });
+    await decide(settings);
+    expect(await statusOf()).toMatchObject({ logged: ["id", "name", "note"], omit: ["password"] });
+  });
+
+  test.each([
+    ["name", "rename name to nick", "add name text"],
+    ["city", "rename city to town", "add city text"],
+    ["city", "drop city", "add city text"],
+    ["city", "drop city, add pin text", "rename pin to city"],
+  ])("a reveal of %s decides for one column: %s, %s", async (name, ...migrations) => {
+    const shop = await newShop(installer);
+    const { app, audit, statusOf, decide } = shop;
+    const settings = { omit: ["password"], reveal: [name] };
+    await decide(settings);
+    for (const migration of ["add city text", ...migrations]) {
+      await app.query(`alter table users ${migration}`);
+      await decide(settings);
+    }
+    await app.query(`update users set ${name} = 'secret'`);
+    expect((await statusOf()).undecided).toContain(name);
+    expect((await exported(audit)).data + (await contentOf(shop))).not.toContain("secret");
+    await decide({ omit: [name] });
+    await decide(settings);
+    expect((await statusOf()).logged).toContain(name);
+  });
 });
 
 test.concurrent("a column stays undecided in a dump of the schema, and its type's operators never run", async () => {
@@ -180,6 +222,16 @@ describe.concurrent("export refuses, unless it is told to hand out", () => {
     await decide({ person: "password" });
     await app.query("update users set name = 'Ada'");
     await expectRefused(audit, {}, "secret");
+    await expect(exported(audit)).rejects.toThrow('make another column the "person" and export only the time after');
+    await decide({ person: "name" });
+    await expectRefused(audit, {}, "secret");
+    await audit.check();
+    const since = new Date();
+    await app.query("update users set name = 'Kim'; delete from users");
+    const { changes, data } = await exported(audit, { since });
+    expect([changes.length, data.includes("secret")]).toEqual([2, false]);
+    await decide({ reveal: ["password"] });
+    expect((await exported(audit)).data).toContain("secret");
   });
 
   test("a dropped column in a table at a date", async () => {

@@ -138,7 +138,11 @@ describe("with and without the log", () => {
     expect(successes).toBeGreaterThan(STATEMENTS / 3);
 
     const reveal = ["a", "b", "c", "d"];
-    await logged.open({ tables: Object.fromEntries(TABLES.map((name) => [name, { reveal }])) }, installer);
+    // The first settings have used the name "c" up.
+    for (const { table, undecided } of (await audit.status()).tables)
+      if (undecided.includes("c")) await logged.open({ tables: { [table]: { omit: ["c"] } } }, installer);
+    const revealing = Object.fromEntries([...TABLES, "child"].map((name) => [name, { reveal }]));
+    await logged.open({ tables: revealing }, installer);
     expect((await checked(audit)).findings.filter(({ problem }) => problem !== "unerasable")).toEqual([]);
     await bare.owner.query(`set timezone = utc; set lc_monetary = "C"`);
     const normal = async (rows: string[]) =>

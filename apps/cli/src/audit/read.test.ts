@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkLines } from "./read.js";
+import { checkLines, statusLines } from "./read.js";
 
 test("a check says how much it has read", () => {
   const report = { events: 900, erased: 2, problems: 0, findings: [] };
@@ -15,4 +15,12 @@ test("a check says how much it has read", () => {
     "not compared whole: public.a",
     "The database says that the rest was checked at 2026-01-02T00:00:00.000Z or later.",
   ]);
+});
+
+test("a status does not call the person omitted, because each event names it", () => {
+  const columns = { logged: ["id"], omit: ["email", "pin"], undecided: [], person: "email", kindBy: "guess" };
+  const status = { log: "shop", waiting: 0, holds: [], tables: [{ table: "public.a", state: "watched", ...columns }] };
+  expect(statusLines(status as never).at(-1)).toBe(
+    '  public.a: watched, person email, logs id, despite "omit" logs as the person email, omits pin',
+  );
 });

@@ -41,9 +41,12 @@ export function statusLines({ log, recorded, waiting, oldest, isGuarded, tables,
     // A guessed kind matters only to `erase PERSON`, which says what to set.
     const ofKind = kindBy === "guess" ? "" : ` of the kind ${nameText(kind ?? "")}`;
     const ofPerson = person === null ? [] : [`person ${nameText(person)}${ofKind}`];
-    const columns = Object.entries({ logs: logged, omits: omit, "needs a decision on": undecided }).flatMap(
-      ([what, names]) => (names.length > 0 ? [`${what} ${names.map(nameText).join(" ")}`] : []),
-    );
+    const columns = Object.entries({
+      logs: logged,
+      'despite "omit" logs as the person': omit.filter((name) => name === person),
+      omits: omit.filter((name) => name !== person),
+      "needs a decision on": undecided,
+    }).flatMap(([what, names]) => (names.length > 0 ? [`${what} ${names.map(nameText).join(" ")}`] : []));
     const ofKey = omitsKey ? ["no history of single rows without its key"] : [];
     return `  ${table}: ${[state, ...ofPerson, ...columns, ...ofKey].join(", ")}`;
   });
@@ -65,7 +68,9 @@ export function requireWell({ problem, oldest, oldestAgeMs, isOutdated, tables }
   const open = tables.find(({ undecided }) => undecided.length > 0);
   if (open !== undefined) {
     const what = `${open.table} has new columns whose values are not logged: ${open.undecided.map(nameText).join(", ")}`;
-    throw new CliError(`${what}. Add each to "omit" or "reveal" in the settings, and run \`sealane audit attach\``);
+    const how = 'Add each to "omit" or "reveal" in the settings, and run `sealane audit attach`';
+    const again = 'If "reveal" has had that name for an earlier column, attach with it in "omit" first';
+    throw new CliError(`${what}. ${how}. ${again}`);
   }
   if (isOutdated)
     throw new CliError("this log is of an earlier release, and logs each new column. Run `sealane audit attach`");

@@ -15,12 +15,17 @@ const OMISSIONS = `select id, settings->>'table' as table, names as "tableNames"
     array(select slot from logged_in(settings) where ended is null) as logged,
     array(select jsonb_array_elements_text(heir.settings->'omit') from tables as heir where heir.id = t.id
       or (t.ended is not null and heir.id > t.id and heir.settings->'secret' = t.settings->'secret')) as names,
-    (select name from columns_in(settings) where omit and person) as person
+    (select name from columns_in(settings) where omit and person) as person,
+    (select min(coalesce(name, value->>'name')) from jsonb_each(settings->'persons') left join columns_in(settings) on slot::text = key
+      where coalesce(omit, settings->'omit' ? (value->>'name'))) as "earlierPerson"
   from tables as t`;
 
 /** The triggers of release 0.3.0 wrote the table and its rows into one text. */
 const OLD_ROW = /^\{"(at|table)" : /;
 const ALLOW = "To hand them out all the same, give --hidden-values, or hiddenValues: true";
+const AVOID = "Choose another time, or erase such events";
+const REVEAL =
+  'Move it from "omit" to "reveal", or make another column the "person" and export only the time after that';
 
 /** What a table omits today. */
 interface Omissions {
@@ -33,6 +38,8 @@ interface Omissions {
   readonly names: readonly string[];
   /** The column of its person, if that is omitted. */
   readonly person: string | null;
+  /** An omitted column that has been its person at any time. */
+  readonly earlierPerson: string | null;
 }
 
 interface HiddenColumn {
@@ -78,8 +85,12 @@ export class HiddenValues {
   }
 
   #inspectRow(event: Stored, table: Omissions, isWhole: boolean): void {
-    if (table.person !== null && (event.person ?? (isWhole ? event.formerPerson : null)) !== null)
-      throw columnError(event, table, table.person, "is omitted, but is the table's person");
+    for (const person of isWhole ? [event.person, event.formerPerson] : [event.person]) {
+      if (person === null) continue;
+      if (table.person !== null) throw columnError(event, table, table.person, "is omitted, but is its person", REVEAL);
+      if (table.earlierPerson !== null && !isInRows(person, event))
+        throw columnError(event, table, table.earlierPerson, "is omitted, but was its person");
+    }
     const rows = isWhole ? [event.before, event.after] : [event.after];
     for (const { slot, name, why } of this.#hiddenIn(table, event.layout ?? "[[],[]]"))
       if (rows.some((row) => (row?.[slot - 1] ?? null) !== null)) throw columnError(event, table, name, why);
@@ -121,9 +132,14 @@ export function earlierVersionError(): AuditError {
   return new AuditError("hidden-values", `${what}. Choose a period in which the row has changed. ${ALLOW}`);
 }
 
-function columnError({ number }: Stored, { table }: Omissions, column: string, why: string): AuditError {
+/** An event does not say which column gave its person. If that was logged, a row has the value. */
+function isInRows(person: string, { before, after }: Stored): boolean {
+  return [before, after].some((row) => row?.includes(person) || row?.includes(JSON.stringify(person)));
+}
+
+function columnError({ number }: Stored, { table }: Omissions, column: string, why: string, how = AVOID): AuditError {
   const what = `event ${number} of ${table} has values of the column ${JSON.stringify(column)}, which ${why}`;
-  return new AuditError("hidden-values", `${safeText(what)}. Choose another time, or erase such events. ${ALLOW}`);
+  return new AuditError("hidden-values", `${safeText(what)}. ${how}. ${ALLOW}`);
 }
 
 function parsed(json: string | null | undefined): Readonly<Record<string, unknown>> {

@@ -11,6 +11,8 @@
  *     omit, person         all names that such columns have had
  *     undecided            { slot: name } of the columns that are omitted until somebody decides
  *     reveal               names that a user has chosen for the log before they had a column
+ *     revealed             names that a "reveal" has had. Each works once, until an "omit" has it
+ *     renamed              [{ slot, name }] with the former names of omitted columns
  *     kind, aliases        the kind of its persons, and what earlier kinds are called now
  *     secret               makes the tags of its rows
  *
@@ -102,6 +104,8 @@ export const COLUMNS = `
       'undecided', coalesce(s->'undecided', '{}') - array(select slot::text from matched)
         || coalesce((select jsonb_object_agg(slot, name) from undecided), '{}'),
       'reveal', coalesce(s->'reveal', '[]') - array(select name from matched),
+      'renamed', array(select jsonb_array_elements(s->'renamed') union select jsonb_build_object('slot', slot, 'name', known.name)
+        from columns_in(s) as known join matched as m using (slot) where known.name <> m.name and s->'omit' ? known.name order by 1),
       'person', array(select jsonb_array_elements_text(s->'person') union table person order by 1))
     from facts
   $$;

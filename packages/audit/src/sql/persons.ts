@@ -69,7 +69,7 @@ export const PERSONS = `
 
   -- The settings that a user chooses.
   create function sealane_audit.choices(s jsonb) returns jsonb language sql immutable as $$
-    select jsonb_build_object('omit', jsonb_build_array(array(select slot from columns_in(s) where omit), s->'undecided', s->'reveal'),
+    select jsonb_build_object('omit', jsonb_build_array(array(select slot from columns_in(s) where omit), s->'undecided', s->'reveal', coalesce(s->'revealed', '[]')),
       'person', jsonb_build_array((select slot from columns_in(s) where person), coalesce(s->'isNobodys', 'false'), rival_in(s)),
       'kind', jsonb_build_array(s->'kind', coalesce(s->'isStated', 'false')))
   $$;

@@ -45,16 +45,17 @@ export const WATCHING = `
 
   -- Wishes only add to the settings, unless they say "reveal" or a person of null. A program may
   -- still use the name that a column had before a migration, and may reveal one that is yet to come.
+  -- It repeats its wishes at each start, when a revealed name may belong to another column.
   create function sealane_audit.wished(s jsonb, wishes jsonb) returns jsonb language plpgsql stable as $$
   declare
     present text[] := array(select name from columns_in(s));
     omitted text[] := array(select jsonb_array_elements_text(wishes->'omit'));
-    revealed text[] := array(select jsonb_array_elements_text(wishes->'reveal'));
+    revealed text[] := array(select jsonb_array_elements_text(wishes->'reveal') except select jsonb_array_elements_text(s->'revealed'));
     was text := (select name from columns_in(s) where person);
     chosen text := wishes->>'person';
     new_kind text := coalesce(wishes->>'kind', s->>'kind');
     is_stated boolean := wishes ? 'kind' or s @> '{"isStated": true}';
-    unknown text; earlier jsonb;
+    unknown text; earlier jsonb; clash record;
   begin
     if s @> '{"isNew": true}' and not wishes ? 'omit' then
       raise exception 'the table % needs "omit", the list of the columns that no report may have. It has the columns %. To log them all, give omit: []',
@@ -65,6 +66,14 @@ export const WATCHING = `
       select unnest(omitted) except select jsonb_array_elements_text(s->'omit')
       union select chosen where not s->'person' ? chosen) as named (name) where name <> all(present));
     if unknown is not null then raise exception 'the table % has no column "%"', s->>'table', unknown; end if;
+    select name, former into clash from columns_in(s), unnest(omitted) as former
+      where omit and wishes->'reveal' ? name and s->'renamed' @> jsonb_build_array(jsonb_build_object('slot', slot, 'name', former));
+    if found then
+      raise exception 'the table % both omits and reveals "%", which was called "%". Take it out of "reveal", or its former name out of "omit"',
+        s->>'table', clash.name, clash.former;
+    end if;
+    s := s || jsonb_build_object('revealed',
+      array(select jsonb_array_elements_text(s->'revealed') union select unnest(revealed) except select unnest(omitted) order by 1));
     if not wishes ? 'person' or (chosen is not null and not chosen = any(present)) then
       chosen := was;
     elsif chosen is null or chosen is distinct from was then
@@ -166,7 +175,8 @@ export const WATCHING = `
     for child in select inhrelid from pg_inherits where inhparent = rel and wishes ?| '{omit,reveal}' and (watched(inhrelid)).id is not null loop
       perform watch(child, jsonb_build_object(
         'omit', array(select name from columns_in((watched(rel)).settings) where omit and (watched(rel)).settings->'omit' ? name),
-        'reveal', coalesce(wishes->'reveal', '[]') - array(select jsonb_array_elements_text((watched(child)).settings->'omit'))), tries);
+        'reveal', coalesce(wishes->'reveal', '[]') - array(select jsonb_array_elements_text(earlier->'revealed')
+          union select jsonb_array_elements_text(resolve(child, (watched(child)).settings)->'omit'))), tries);
     end loop;
     -- So do a person and a kind, unless that table has its own.
     for child in

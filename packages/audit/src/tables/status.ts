@@ -31,11 +31,12 @@ export interface TableStatus {
    * - `baseline`: the log does not have its earlier rows yet.
    * - `gap`: its triggers were off, and nobody has acknowledged that.
    * - `unwatched`: a trigger is off or missing now.
-   * - `undecided`: a new column is neither in `omit` nor in `reveal`.
+   * - `undecided`: nobody has omitted or revealed a new column.
    */
   readonly state: "watched" | "baseline" | "gap" | "unwatched" | "undecided" | "detached" | "dropped";
   /** The columns whose values are in the log, and in its reports. */
   readonly logged: readonly string[];
+  /** The rows in the log lack these columns. If one is the `person`, each event has it as that. */
   readonly omit: readonly string[];
   /** The log says only that an update has changed these columns. */
   readonly undecided: readonly string[];
