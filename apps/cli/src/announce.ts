@@ -7,6 +7,7 @@ import { NODE_FILES } from "@sealane/ledger/names/internal";
 import type { RunningNode } from "@sealane/node";
 import { servesLog, settingOf } from "@sealane/node/internal";
 import { AWAITS_REPAIR, awaitsRepair, isSetting, repairAdvice } from "@sealane/wire/internal";
+import { ACCESS_TEXTS } from "./access-texts.js";
 import { moduleOf } from "./app.js";
 import type { NodeFlags } from "./commands/node-checks.js";
 import type { Io } from "./io.js";
@@ -34,6 +35,7 @@ export async function announce(
   const kept = log && settings;
   const memberKey = [NODE_FILES.memberKey, NODE_FILES.recoveryKey].map((name) => join(dataDir, name)).find(existsSync);
   const { phase } = node.state();
+  const { access } = node;
   const facts = {
     nodeId: node.nodeId,
     phase,
@@ -46,6 +48,7 @@ export async function announce(
     serviceCertificate,
     memberKey: memberKey ?? null,
     pid: process.pid,
+    access,
     ...log,
     ...kept,
   };
@@ -64,9 +67,10 @@ export async function announce(
     ...(memberKey === undefined ? [] : [["member key", memberKey] satisfies [string, string]]),
     ...(log === undefined ? [] : [["fingerprint", settingOf(node).fingerprint] satisfies [string, string]]),
     ...(kept === undefined ? [] : keptRows(kept)),
+    ...(access === undefined ? [] : [["access", ACCESS_TEXTS[access]] satisfies [string, string]]),
   ];
   for (const [label, text] of rows) await io.printLine(`${`${label}:`.padEnd(21)}${text}`);
-  if (log !== undefined && phase !== "pending") {
+  if (log !== undefined && phase !== "pending" && access !== "closing") {
     // The other nodes never had the first key, so only a node that is alone says how to get one.
     const isAlone = node.state().nodes.length === 1;
     const ofKey = isAlone || log.settingFile !== null ? await keyLines(log, io.stdoutIsTerminal && !hadSetting) : [];
@@ -92,6 +96,8 @@ export async function announce(
       () => false, // it stopped before that
     );
     if (isReady) await io.printLine("The node takes part in the service now.");
+    const later = isReady && access === undefined ? node.access : undefined;
+    if (later !== undefined) await io.printLine(`The service is ${ACCESS_TEXTS[later]}.`);
     for (const line of isReady && servesLog(node) ? growthLines(node, flags.dataDir) : []) await io.printLine(line);
   }
 }

@@ -87,10 +87,13 @@ export async function importLike<Entry>(file: string, name: string, own: () => P
   return (await import(pathToFileURL(theirs).href)) as Entry;
 }
 
-/** @throws NodeError `other-app`, `not-public` if the real run would be refused. */
-export async function checkApp(file: string | undefined, dryRun: DryRun): Promise<void> {
+/**
+ * @returns whether the service would be public.
+ * @throws NodeError `other-app`, `not-public` if the real run would be refused.
+ */
+export async function checkApp(file: string | undefined, dryRun: DryRun): Promise<boolean> {
   const { requireOwnLedger } = await import("@sealane/node/embedded/internal");
-  await requireOwnLedger(file === undefined ? undefined : await readApp(file, dryRun.isPublic), dryRun);
+  return requireOwnLedger(file === undefined ? undefined : await readApp(file, dryRun.isPublic), dryRun);
 }
 
 /** @returns a warning if the application's project has an earlier release than this command. */

@@ -86,6 +86,30 @@ test("a dry run refuses the application that the real run refuses", async () => 
   }
 });
 
+test("start, status and the dry run of a restore say that a service is public", async () => {
+  const dir = await temporaryDir();
+  const node = join(dir, "node");
+  const io = new FakeIo();
+  const ended = run(["start", "--data-dir", node, ...ANY_PORT, "--public"], io);
+  onTestFinished(async () => {
+    if (!isStopped) io.signal("SIGTERM");
+    await ended;
+  });
+  let isStopped = false;
+  const line = expect.stringMatching(/^access: +public: anybody .* may read and write/);
+  await expect.poll(() => io.out).toContainEqual(line);
+  const url = io.out.find((each) => each.startsWith("clients:"))?.split(/ +/)[1] ?? "";
+  const service = ["--service-cert", join(node, "service.pem")];
+  expect((await command(["status", "--url", url, ...service])).out).toContainEqual(line);
+  isStopped = true;
+  io.signal("SIGTERM");
+  await ended;
+  const restore = ["restore", node, "--dry-run", "--key", join(node, "member0.encryption.private.pem"), ...service];
+  expect((await command(restore)).out.join()).toContain("will be public: anybody");
+  const closed = await command([...restore, "--app", "sealane/log"]);
+  expect([closed.code, closed.out.join()]).toEqual([0, expect.not.stringContaining("public")]);
+});
+
 test("start names a project that has an earlier release than the command", async () => {
   const dir = await temporaryDir();
   const installed = join(dir, "node_modules", "sealane");

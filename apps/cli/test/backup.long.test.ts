@@ -125,14 +125,16 @@ test("restores a service up to a transaction, and says before what is lost", asy
       expect.stringMatching(/^lost: \d+ entries of the backup, up to 2\.\d+$/),
       "lost: anything that was written after the last backup",
       `back again: every user and member that was removed after ${committed}. Remove them once more`,
+      expect.stringMatching(/^the service will be public: /),
     ],
   });
   expect(await holdsNode(restored)).toBe(false);
 
   const io = new FakeIo();
   const ended = run([...restore, "--node", "127.0.0.1:0", "--api", "127.0.0.1:0", "--json"], io);
-  await expect.poll(() => io.out.length > 0 || io.err.length > preview.out.length).toBe(true);
-  expect(io.err).toEqual(preview.out.map((line) => `sealane: ${line}`));
+  await expect.poll(() => io.out.length > 0 || io.err.length >= preview.out.length).toBe(true);
+  expect(io.err).toEqual(preview.out.slice(0, -1).map((line) => `sealane: ${line}`));
+  expect(JSON.parse(io.out[0] ?? "").access).toBe("public");
   const now = ["--url", JSON.parse(io.out[0] ?? "").apiUrl, "--service-cert", join(restored, "service.pem")];
   expect(await command(["get", "kept-3", ...now])).toMatchObject({ code: 0, out: ['{"line":2}'] });
   expect(await command(["get", "regretted-1", ...now])).toMatchObject({ code: 1 });

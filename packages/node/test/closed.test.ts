@@ -1,12 +1,13 @@
 /** A service is closed unless its owner makes it public, and the ledger records the choice. */
+import { connect } from "@sealane/client";
 import { settled } from "@sealane/test-support/settled";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { logApp } from "../src/app/log/log-app.js";
 import { naming } from "../src/app/naming.js";
 import { HOST_ROUTES, type Right, SERVICE_ROUTES } from "../src/base/rights.js";
 import { startEmbeddedNode } from "../src/host/start-embedded.js";
 import { apiKey, defineApp, everyone, read, recordsApp } from "../src/index.js";
-import { freePorts } from "../src/testing.js";
+import { freePorts, startCluster } from "../src/testing.js";
 import { call, found, joined, joining, put, resume, temporaryDir, trust, WatchedNode } from "./support.js";
 
 const CLOSED = { public: false };
@@ -27,7 +28,7 @@ test.each([undefined, recordsApp])("a new service stays closed through a restart
   const first = await found({ ...CLOSED, app });
   expect(await call(first.node, "PUT", "/records/salary", { value: 1 })).toMatchObject({
     status: 401,
-    body: { error: { message: expect.stringMatching(/setting\.txt.*--public/) } },
+    body: { error: { message: expect.stringMatching(/sealane user add.*setting\.txt.*--public/) } },
   });
   await first.node.stop();
   for (const type of ["new", "resume", "recover"] as const) {
@@ -62,6 +63,65 @@ test("when one node closes a public service, a node that runs with the option cl
   await first.node.handOver();
   await expect.poll(() => statusAt(first)).toBe(401);
   await settled(first.node, second.node);
+});
+
+test("a backup that closes a public service forwards nothing for strangers", async () => {
+  const first = await found({ public: true });
+  const second = await joined(first, { app: logApp });
+  await settled(first.node, second.node);
+  expect(await statusAt(second, "/records")).toBe(401);
+  expect((await call(second.node, "PUT", "/records/salary", { value: 1 })).status).toBe(401);
+  expect([first.node.access, second.node.access]).toEqual(["public", "closing"]);
+  await first.node.handOver();
+  await expect.poll(() => [first.node.access, second.node.access]).toEqual([undefined, undefined]);
+  await settled(first.node, second.node);
+});
+
+const KEY = "c0ffee12".repeat(8);
+const withKeys = { ...recordsApp, authenticate: [apiKey()] };
+const OF_RECORDS = ["/records", "/changes", "/events", "/tx", "/node/state", "/node/maps/records"];
+
+test.each([
+  ["callers", withKeys],
+  ["a name", { ...recordsApp, name: "mine" }],
+])("a copy of the default application with %s lets strangers in only if it is public", async (_, app) => {
+  const closed = await found({ ...CLOSED, app });
+  for (const path of OF_RECORDS) expect(await statusAt(closed, path), path).toBe(401);
+  expect(await call(closed.node, "PUT", "/records/salary", { value: 1 })).toMatchObject({
+    status: 401,
+    body: { error: { message: expect.stringContaining("--public") } },
+  });
+  await closed.node.stop();
+  const opened = await resume(closed.dir, { app, public: true });
+  await put(opened, "ship");
+  for (const path of OF_RECORDS) expect(await statusAt(opened, path), path).toBe(200);
+});
+
+test("the callers of such a copy use its endpoints, and inspect", async () => {
+  const cluster = await startCluster({ app: withKeys, nodes: 1, users: { web: { apiKey: KEY, roles: [] } } });
+  onTestFinished(() => cluster.stop());
+  const { urls, serviceCertificate } = cluster;
+  const client = connect({ urls, serviceCertificate, headers: () => ({ "x-api-key": KEY }) });
+  onTestFinished(() => client.close());
+  await client.put("ship", 1);
+  expect(await client.state()).toMatchObject({ phase: "active" });
+});
+
+test("what an author allows to everyone stays open, and opens no records", async () => {
+  const app = { ...recordsApp, name: "mine", inspect: everyone, routes: [...recordsApp.routes, ...hello.routes] };
+  const node = await found({ ...CLOSED, app });
+  const paths = ["/hello", "/node/state", "/records", "/node/maps/records"];
+  expect(await Promise.all(paths.map((path) => statusAt(node, path)))).toEqual([200, 200, 401, 403]);
+});
+
+test("a service that was public and then closed stays closed under a copy", async () => {
+  const { node, dir } = await found({ public: true });
+  await node.stop();
+  await (await resume(dir, { app: logApp })).node.stop();
+  const copy = await resume(dir, { app: { ...withKeys, name: "mine", formerNames: [logApp.name] } });
+  await copy.until(() => copy.node.state().role === "primary");
+  await settled(copy.node);
+  for (const path of OF_RECORDS) expect(await statusAt(copy, path), path).toBe(401);
 });
 
 test("a ledger without a choice does not start, and the error names both choices", async () => {

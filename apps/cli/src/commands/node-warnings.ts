@@ -4,6 +4,7 @@ import type { Logger } from "@sealane/monitor";
 import type { RunningNode } from "@sealane/node";
 import { servesLog } from "@sealane/node/internal";
 import { awaitsRepair } from "@sealane/wire/internal";
+import { ACCESS_TEXTS } from "../access-texts.js";
 import { trustCommand } from "../announce.js";
 import { gatherOwnerKeys } from "../served-log/owner-keys.js";
 import type { NodeFlags } from "./node-checks.js";
@@ -12,6 +13,10 @@ export async function warnOfNode(logger: Logger, flags: NodeFlags, node: Running
   node.retired.then(
     () => logger.warn({ event: "removed" }, `the service has removed node ${node.nodeId}. You can stop it now.`),
     () => undefined, // it stopped before it was removed
+  );
+  node.ready.then(
+    () => node.access === "closing" && logger.warn({ event: "closing" }, `the service is ${ACCESS_TEXTS.closing}.`),
+    () => undefined, // it stopped before it was ready
   );
   const isLog = servesLog(node);
   const ofKeys = isLog && flags.attestation === undefined && (await gatherOwnerKeys(flags.dataDir));

@@ -8,6 +8,7 @@ import type { RestoreService } from "@sealane/node";
 import { errorCode, formatTxId, safeText, type TxId } from "@sealane/wire";
 import { isStrayFile } from "@sealane/wire/internal";
 import { type Command, Option } from "commander";
+import { ACCESS_TEXTS } from "../access-texts.js";
 import { checkApp, LOG_APP } from "../app.js";
 import { checkChoosers, settingsIn } from "../boot/choosers.js";
 import { CliError, usageError } from "../cli-error.js";
@@ -115,16 +116,18 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   const { prepareRestore } = await import("@sealane/operate");
   const prepared = await prepareRestore({ from: place, upTo: to, serviceCertificate, ledgerSecrets });
   const service = { ...prepared, earlierCertificate };
+  const access: string[] = [];
   if (dryRun === true || preview === true) {
     await verifyBackup(service);
     // A folder keeps the application of its backup.
-    if (!isFolder) await checkRestoredApp(flags, service);
+    if (!isFolder && (await checkRestoredApp(flags, service)))
+      access.push(`the service will be ${ACCESS_TEXTS.public}`);
   }
   // The place may be the directory of a node.
   const { knownLoss, unknownLoss } = await import("../ledger/recovery-plan.js");
   const later = flags.attestation === undefined ? await knownLoss(place, service.plan.backedUp) : [];
   const lost = flags.attestation === undefined ? [...(await unknownLoss(place)), ...later] : [];
-  for (const line of [...lines(service.plan, to, isFolder), ...lost]) {
+  for (const line of [...lines(service.plan, to, isFolder), ...lost, ...access]) {
     // With --json, stdout has only the line that describes the node.
     if (json === true) io.warnLine(`sealane: ${line}`);
     else await io.printLine(line);
@@ -145,15 +148,15 @@ export async function restoreNode(io: Io, place: string, flags: RestoreFlags): P
   for (const line of json === true ? [JSON.stringify({ dataDir: flags.dataDir })] : done) await io.printLine(line);
 }
 
-/** A dry run refuses what the node would refuse. */
+/** A dry run refuses what the node would refuse. @returns whether the service would be public. */
 async function checkRestoredApp(
   { app, public: isPublic = false }: RestoreFlags,
   service: RestoreService,
-): Promise<void> {
+): Promise<boolean> {
   const { wasClosedLater } = await import("@sealane/node/embedded/internal");
   const isLog = app === undefined && !isPublic && (await wasClosedLater(service));
   const { backup: files, plan, ledgerSecrets: keys } = service;
-  await checkApp(isLog ? LOG_APP : app, { files, last: plan.last.seqno, keys, isPublic });
+  return checkApp(isLog ? LOG_APP : app, { files, last: plan.last.seqno, keys, isPublic });
 }
 
 /** Finds the secrets that open the backup, and the certificate that says whose it must be. */

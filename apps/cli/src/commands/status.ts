@@ -22,6 +22,7 @@ import {
   unableToLead,
 } from "@sealane/wire/internal";
 import type { Command } from "commander";
+import { ACCESS_TEXTS, type Access, askAccess } from "../access-texts.js";
 import { CliError } from "../cli-error.js";
 import type { Io } from "../io.js";
 import type { Lateness } from "../late-nodes.js";
@@ -58,12 +59,13 @@ export function addStatus(program: Command, io: Io): void {
       const node = await client.state();
       // Such a node answers no other request.
       if (awaitsRepair(node)) return { node };
+      const access = await askAccess(client);
       const network = await networkWithJoiners(client, service);
       const upgrade = standingOf(node).canCommit ? await upgradeOf(client) : undefined;
       const past = await askPast(client, service, node);
       const lateness = await askLateness(client, service, node, past);
       const backup = upgrade && options.dataDir === undefined ? await backupOf(client) : undefined;
-      return { node, network, upgrade, past, lateness, backup, time: await askLedgerTime(client), pem };
+      return { node, network, upgrade, past, lateness, backup, access, time: await askLedgerTime(client), pem };
     });
     if (seen.network === undefined) {
       if (options.json === true) {
@@ -74,7 +76,7 @@ export function addStatus(program: Command, io: Io): void {
       await io.printLine(lineOf("damaged", `${seen.node.nodeId} cannot take part yet. ${repairAdvice(false)}`));
       throw new CliError(NOT_HEALTHY);
     }
-    const { node, network, upgrade, past, lateness, backup, time, pem } = seen;
+    const { node, network, upgrade, past, lateness, backup, access, time, pem } = seen;
     const { endingCertificate, isCurrentService, NEW_SERVICE_KEY, serviceIdOf } = await import(
       "@sealane/console/wording"
     );
@@ -88,10 +90,10 @@ export function addStatus(program: Command, io: Io): void {
     const { late } = lateness;
     // Programs poll the JSON while nodes are away, and take another exit code for no answer.
     if (options.json === true) {
-      await io.printLine(JSON.stringify({ ok, node, network, upgrade, past, late, time, fingerprint, backup }));
+      await io.printLine(JSON.stringify({ ok, node, network, upgrade, past, late, time, fingerprint, backup, access }));
       return;
     }
-    for (const line of statusLines(node, network, upgrade, past, fingerprint, lateness, backup))
+    for (const line of statusLines(node, network, upgrade, past, fingerprint, lateness, backup, access))
       await io.printLine(line);
     if (!ok) throw new CliError(NOT_HEALTHY);
   });
@@ -146,6 +148,7 @@ export function statusLines(
   fingerprint?: string,
   lateness: Lateness = { best: node, late: past?.late },
   backup?: KeptBackup,
+  access?: Access,
 ): string[] {
   const { reason, missing } = verdictOf(node, lateness, upgrade, past, backup);
   const holdingRows = (label: string, textOf: (holds: Holding) => string | undefined) =>
@@ -164,6 +167,7 @@ export function statusLines(
     ...holdingRows("damaged", (holds) => damageText(holds, past?.nodes.length === 1)),
     ...holdingRows("bad disk", (holds) => failingDiskText(holds, Date.now())),
     ["backup", backup && backupText(backup)],
+    ["access", access && ACCESS_TEXTS[access]],
     ["node", node.nodeId],
     ["phase", node.phase],
     ["role", `${node.role} in view ${node.view}`],

@@ -53,7 +53,9 @@ export function growthLines(node: RunningNode, dataDir: string): string[] {
     return [
       `The service has ${count} nodes. A new process reaches it through any address in its setting, so name them all:`,
       `  ${setting.addresses.join()}`,
-      `${NODE_FILES.setting} on the first node has them already.`,
+      existsSync(resolve(dataDir, NODE_FILES.setting))
+        ? `${NODE_FILES.setting} on this node has them already.`
+        : "`sealane user add` makes an API key, and a setting that has them all.",
     ];
   const isLocal = isLoopback(node.apiUrl) || node.apiAddress.startsWith("127.");
   const { host, port } = parseAddress(node.apiAddress);

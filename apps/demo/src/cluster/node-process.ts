@@ -49,6 +49,7 @@ async function run(settings: NodeSettings): Promise<void> {
       dataDir: settings.dataDir,
       service: settings.service,
       app: demoApp,
+      public: true,
       node: { host: LOOPBACK, port: settings.nodePort, published: settings.published },
       api: { host: LOOPBACK, port: settings.apiPort },
       ...settings.timeouts,

@@ -29,12 +29,14 @@ export function servingClaimOf(app: App | undefined, isPublic: boolean): AppClai
 
 /** Whether a stranger could use any part of an application. */
 export function mayBePublic(app: App): boolean {
-  return app !== logApp && (app.authenticate.length === 0 || openPartsOf(app).length > 0);
+  const hasBuiltIn = app.inspect === recordsApp.inspect || app.routes.some(({ description }) => description?.isBuiltIn);
+  return app !== logApp && (app.authenticate.length === 0 || hasBuiltIn || openPartsOf(app).length > 0);
 }
 
-/** What an application allows to `everyone`, in words. */
+/** What the author of an application allows to `everyone`, in words. */
 export function openPartsOf({ routes, inspect, browse }: App): string[] {
-  const endpoints = routes.filter(({ description }) => description?.isOpen ?? true).map(nameOf);
+  const own = routes.filter(({ description }) => description?.isBuiltIn !== true);
+  const endpoints = own.filter(({ description }) => description?.isOpen ?? true).map(nameOf);
   if (typeof inspect === "function") return endpoints;
   return [...endpoints, typeof browse === "object" ? "all maps" : "the list of entries"];
 }

@@ -93,6 +93,8 @@ export interface Description {
   readonly roles?: readonly string[];
   /** Whether it allows `everyone`. */
   readonly isOpen: boolean;
+  /** @internal Sealane has written that rule, so it holds only in a public service. */
+  readonly isBuiltIn?: boolean;
   /** Whether it honours `If-Match` and `If-None-Match`. */
   readonly isConditional?: boolean;
   readonly params?: Optional<AnySchema>;

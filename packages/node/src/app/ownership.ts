@@ -71,7 +71,7 @@ export function recordedApp(state: Reader): string | undefined {
 }
 
 export function isRecordedPublic(state: Reader): boolean {
-  return state.has(PUBLIC_TABLE, KEY);
+  return state.has(PUBLIC_TABLE, KEY) && recordedApp(state) !== LOG_APP;
 }
 
 export function recordPublic(tx: Transaction): void {
@@ -108,7 +108,10 @@ export function nameAfter({ name, isVisitor }: AppClaim, before: string | undefi
 export function recordApp(tx: Transaction, claim: AppClaim): void {
   const before = recordedApp(tx);
   const name = nameAfter(claim, before);
-  if (name !== before) tx.put(TABLE, KEY, utf8Text.encode(name));
+  if (name === before) return;
+  tx.put(TABLE, KEY, utf8Text.encode(name));
+  // A service that was closed stays so under its next name.
+  if (before === LOG_APP && tx.has(PUBLIC_TABLE, KEY)) tx.remove(PUBLIC_TABLE, KEY);
 }
 
 /** @param subject - What belongs to `owner`, such as "The ledger". */

@@ -8,7 +8,7 @@ import { RequestError } from "../base/errors.js";
 import { emptyParameter, isDescending, numberIn } from "../base/query.js";
 import { nameOf } from "../base/routing.js";
 import { defineApp } from "./app.js";
-import { everyone } from "./callers.js";
+import { callersUnlessPublic, everyone } from "./callers.js";
 import { assertHolds, entityTag, isUnmodified } from "./conditions.js";
 import { history, read, write } from "./endpoint.js";
 import { keyHolders } from "./log/gate.js";
@@ -35,7 +35,7 @@ const PARAMETERS: Readonly<Record<string, readonly string[]>> = {
 
 const app = defineApp({
   name: DEFAULT_APP,
-  inspect: everyone,
+  inspect: callersUnlessPublic,
   endpoints: {
     /**
      * Lists records in the order of their keys. `prefix` selects those whose keys begin so, and
@@ -137,14 +137,18 @@ const app = defineApp({
   },
 });
 
-/** A node puts the gate of a log before these endpoints, unless its service is public. */
+/** Unless the service is public, these endpoints need a caller, also in a copy of this application. */
 export const recordsApp: typeof app = {
   ...app,
   // The ledger may switch on the gate of a log at any time.
   headers: [...new Set([...app.headers, ...(keyHolders.headers ?? [])])],
   // `browse: everyone` would open all maps of a service whose node was started without its `--app`.
   browsedMaps: new Set([records.name]),
-  routes: app.routes.map((route) => ({ ...route, parameters: PARAMETERS[nameOf(route)] ?? [] })),
+  routes: app.routes.map((route) => ({
+    ...route,
+    description: { ...route.description, isBuiltIn: true },
+    parameters: PARAMETERS[nameOf(route)] ?? [],
+  })),
 };
 
 /** A key can look like another one, if an accent is a character of its own in only one of them. */

@@ -245,6 +245,11 @@ export class NodeCore {
     return typeof fitness.inspectRule(latest) === "function" || !fitness.hasCaughtUp(latest) ? undefined : "anybody";
   }
 
+  /** @internal See `RunningNode`. */
+  get access(): "public" | "closing" | undefined {
+    return this.#parts.execution.fitness.accessIn(this.#log.store.read("latest"));
+  }
+
   /** @internal The state of a node that serves a log, and otherwise undefined. */
   get logState(): Readonly<Record<"latest" | "committed", StateReader>> | undefined {
     const { store } = this.#log;

@@ -42,12 +42,13 @@ export interface DryRun {
 
 /**
  * @param app - Undefined if the operator has given none.
+ * @returns whether the service would be public.
  * @throws NodeError `other-app`, `not-public`.
  */
 export async function requireOwnLedger(
   app: App | undefined,
   { files, last, keys = [], isPublic }: DryRun,
-): Promise<void> {
+): Promise<boolean> {
   const claim = servingClaimOf(app, isPublic);
   let list = typeof keys === "string" ? [] : keys;
   let embedded: string | undefined;
@@ -64,10 +65,12 @@ export async function requireOwnLedger(
   const owner = secrets === undefined ? recordedApp(state) : ownerOf(state, !isPublic);
   if (owner !== undefined && !mayRun(claim.names, owner))
     throw new NodeError("other-app", otherAppText("The ledger", owner, claim.name));
-  if (claim.name !== DEFAULT_APP) return;
+  const willBePublic = claim.name !== LOG_APP && embedded !== LOG_APP && (isPublic || isRecordedPublic(state));
+  if (claim.name !== DEFAULT_APP) return willBePublic;
   if (isPublic && owner === LOG_APP) throw new NodeError("not-public", CLOSED_FOR_GOOD);
   if (!isPublic && owner !== LOG_APP && embedded !== LOG_APP && !isRecordedPublic(state))
     throw new NodeError("not-public", NOT_DECIDED);
+  return willBePublic;
 }
 
 /** A restore to an earlier transaction may lose the entry that has closed the service. */

@@ -182,6 +182,10 @@ export class LocalNode implements RunningNode {
     return unlessThrown(LostPageError, () => this.#host?.core.upgrade);
   }
 
+  get access(): NodeCore["access"] {
+    return unlessThrown(LostPageError, () => this.#host?.core.access);
+  }
+
   get logState(): NodeCore["logState"] {
     return unlessThrown(LostPageError, () => this.#host?.core.logState);
   }

@@ -29,6 +29,8 @@ export interface RunningNode {
    * refuse the node until members vote to trust it again. Replication continues.
    */
   readonly unendorsedHost: string | undefined;
+  /** @internal Set if strangers are let in. With `closing`, this node refuses them, but others may not. */
+  readonly access?: "public" | "closing" | undefined;
   /** Why the quote of an attested node may prove little, in sentences for its operator. */
   readonly quoteWarnings?: readonly string[];
   /** Resolves when the node takes part in its service. Rejects if it stops before that. */

@@ -16,8 +16,8 @@ import { type KeyRights, rightsOf, unknownRoleText } from "./roles.js";
 const keys = apiKey();
 
 export const NEEDS_KEY =
-  'This service needs an API key in the header "x-api-key". The first one is in setting.txt, beside its first node. ' +
-  "Only a service that was founded with --public needs none.";
+  'This service needs an API key in the header "x-api-key". A member makes one with `sealane user add`. ' +
+  "If the service began closed, its first key is in setting.txt or user.key. Only a service with --public needs none.";
 
 /** The user of a key may name the caller. The rights are always those of the key. */
 export const keyHolders: Authenticator = {

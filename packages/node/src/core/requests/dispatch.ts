@@ -204,6 +204,7 @@ export class Dispatch implements Feature {
     } else if (route.type === "read" && isSerializable(input.query)) execution.read(route, input, answer, nowMs);
     else if (log.standing.role !== "primary") {
       if (from !== undefined) throw primaryChanged();
+      execution.requireMayForward(route, input, nowMs);
       // The primary cannot check what a client proved to this node in TLS. So this node forwards
       // only its own requests and those without a client certificate.
       const mayForward = isForNodes(route) ? input.node === config.id : !input.callerCertificate;

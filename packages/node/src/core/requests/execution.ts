@@ -46,6 +46,9 @@ type ReadRoute = GuardedRoute & Pick<ReadEndpoint, "run">;
 type Resume = (read: () => void) => void;
 
 const OF_A_LOG = [keyHolders];
+const NEEDS_CALLER =
+  "This service is not public, so its records and events need the credentials of a user. " +
+  "Its owner can let everybody in with --public (in a program: public: true).";
 const TAKES_NO_NAME = 'This service takes no "as", because its application finds out who calls. Leave it out.';
 
 export class Execution {
@@ -127,6 +130,16 @@ export class Execution {
   }
 
   /**
+   * Until the ledger is closed, the primary may have no gate. So a backup applies its own.
+   * @throws RequestError `unauthenticated`, `forbidden`, `no-primary`.
+   */
+  requireMayForward(route: GuardedRoute, request: RoutedRequest, nowMs: number): void {
+    const { store } = this.#parts.log;
+    if (route.right.sender === "user" && this.fitness.isClosing(store.read("committed")))
+      this.#admit(route, store.read("latest"), request, true, nowMs);
+  }
+
+  /**
    * Finds out who calls, and what else a handler needs.
    * @throws RequestError `unauthenticated` for wrong credentials; `forbidden` at the gate of a log;
    * `no-primary` when the application does not fit the data.
@@ -145,9 +158,13 @@ export class Execution {
   #admit(route: GuardedRoute, state: Reader, request: RoutedRequest, hasGate: boolean, nowMs: number) {
     const fit = this.fitness.in(state);
     if (fit !== "fits") throw unfit(fit, this.#parts.config);
-    this.fitness.requireCaughtUp(this.#parts.log.store.read("latest"), state);
-    const caller = this.identify(state, request, route.description?.isOpen ?? true, nowMs);
+    const latest = this.#parts.log.store.read("latest");
+    this.fitness.requireCaughtUp(latest, state);
+    const { isOpen = true, isBuiltIn = false } = route.description ?? {};
+    const needsCaller = isBuiltIn && !hasGate && !this.fitness.needsNoCaller(latest);
+    const caller = this.identify(state, request, isOpen && !needsCaller, nowMs);
     if (hasGate) passGate(route, request, caller);
+    else if (needsCaller && caller === undefined) throw new RequestError("unauthenticated", NEEDS_CALLER);
     // The entry would have another caller than the client believes.
     else if (!this.#readsNames && request.headers[AS_HEADER] !== undefined) throw malformed(TAKES_NO_NAME);
     return caller;

@@ -2,7 +2,7 @@
 import type { Reader } from "@sealane/kv";
 import type { App } from "../../app/app.js";
 import { claimOf } from "../../app/app-claim.js";
-import { everyone, ifPublic } from "../../app/callers.js";
+import { callersUnlessPublic, everyone, ifPublic } from "../../app/callers.js";
 import { readsEverything } from "../../app/log/gate.js";
 import { ApplicationFit, type Fit } from "../../app/migrations.js";
 import {
@@ -71,6 +71,28 @@ export class Fitness {
     return name === LOG_APP || (name === DEFAULT_APP && recordedApp(latest) === LOG_APP);
   }
 
+  /** Whether the ledger or the operator lets strangers in. */
+  isPublic(latest: Reader): boolean {
+    return this.#hasStrangers && !this.isLog(latest) && (this.claim.isPublic === true || isRecordedPublic(latest));
+  }
+
+  /** Whether the built-in endpoints and rules do without a caller. */
+  needsNoCaller(latest: Reader): boolean {
+    return !this.#hasStrangers || this.isPublic(latest);
+  }
+
+  /** Whether this node has the gate of a log, which the ledger does not demand of the others yet. */
+  isClosing(state: Reader): boolean {
+    return this.isLog(state) && recordedApp(state) !== LOG_APP;
+  }
+
+  /** How strangers can use the service. Undefined if they cannot, or if a joiner does not know yet. */
+  accessIn(latest: Reader): "public" | "closing" | undefined {
+    if (!this.hasCaughtUp(latest)) return undefined;
+    if (this.isClosing(latest)) return "closing";
+    return this.isPublic(latest) ? "public" : undefined;
+  }
+
   /** A joiner replays the history first. Only its own record shows that it has caught up. */
   hasCaughtUp(latest: Reader): boolean {
     this.#hasCaughtUp ||= latest.map(nodeInfos).has(this.#config.id);
@@ -93,7 +115,9 @@ export class Fitness {
     const { app, isEmbedded } = this.#config;
     const isBuiltIn = this.claim.name === DEFAULT_APP || this.claim.name === LOG_APP;
     if (isBuiltIn && !isEmbedded && (this.isOther(latest) || this.lacksChoice(latest))) return () => false;
-    if (app.inspect === ifPublic && (!this.#hasStrangers || isRecordedPublic(latest))) return everyone;
-    return this.isLog(latest) ? readsEverything : app.inspect;
+    if (this.isLog(latest)) return readsEverything;
+    if (app.inspect !== ifPublic && app.inspect !== callersUnlessPublic) return app.inspect;
+    if (this.needsNoCaller(latest)) return everyone;
+    return app.authenticate.length === 0 ? ifPublic : app.inspect;
   }
 }

@@ -37,12 +37,15 @@ export function mapRights({ config, execution, log }: NodeParts, request: Routed
   }
 
   function refusalOfBrowsing(map: string): RequestError | undefined {
-    const { browse, browsedMaps, migrations } = config.app;
+    const { browse, browsedMaps, inspect, migrations } = config.app;
     if (config.development === true) return undefined;
     // An inspector of a log may read all its callers, so it may also see who has changed the users.
     if (isPublicMap(map) && execution.isLog) return undefined;
+    // `inspect: everyone` in a copy of the default application opens no records.
+    const isBrowsed =
+      browsedMaps?.has(map) && (typeof inspect === "function" || execution.fitness.needsNoCaller(state));
     // A node that was started without its `--app` must not show the records of that application.
-    if (browsedMaps?.has(map) === true && migrationProgress(state).done.length <= migrations.length) return undefined;
+    if (isBrowsed && migrationProgress(state).done.length <= migrations.length) return undefined;
     if (browse === undefined) return new RequestError("forbidden", NOBODY);
     if (typeof browse !== "function") return undefined;
     const known = identity();

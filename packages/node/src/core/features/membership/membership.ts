@@ -56,7 +56,12 @@ export function membership(parts: NodeParts<InquireOutput>, holdings: Holdings, 
   const routes: Required<Feature>["routes"] = {
     "GET /node/state": {
       type: "local",
-      run: (_, nowMs) => state(nowMs),
+      parameters: ["access"],
+      run({ query }, nowMs) {
+        // Clients refuse a field that they do not know, so they must ask for this one.
+        const access = query.access === "true" && parts.execution.fitness.accessIn(log.store.read("latest"));
+        return { ...state(nowMs), ...(access && { access }) };
+      },
     },
     "GET /node/network": { type: "local", run: (_, nowMs) => network(nowMs) },
     "POST /node/join": joinerEndpoint(parts, joiners),

@@ -55,8 +55,8 @@ export function ownership({ config, log, outputs, execution: { fitness } }: Node
   }
 
   function record(tx: Transaction): void {
-    if (isPublicDue(tx)) recordPublic(tx);
     recordApp(tx, claim);
+    if (isPublicDue(tx)) recordPublic(tx);
   }
 
   const duty: Duty = {
