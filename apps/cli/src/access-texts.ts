@@ -11,7 +11,7 @@ export const ACCESS_TEXTS = {
 
 export type Access = keyof typeof ACCESS_TEXTS;
 
-/** @returns undefined if the service is closed, or if the node has a release that does not say it. */
+/** @returns undefined if the service is closed, or if the node's release does not say it. */
 export async function askAccess(client: Pick<Client, "call">): Promise<Access | undefined> {
   try {
     const { access } = fieldsOf(await client.call("GET /node/state", { query: { access: "true" } }));

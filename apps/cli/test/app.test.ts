@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { connect } from "@sealane/client";
 import { open } from "@sealane/embedded";
 import { defineApp, migration } from "@sealane/node";
+import { startCluster } from "@sealane/node/testing";
 import { expect, onTestFinished, test } from "vitest";
 import { run } from "../src/cli.js";
 import { command, FakeIo, ONE_LINE } from "./fake-io.js";
@@ -108,6 +109,27 @@ test("start, status and the dry run of a restore say that a service is public", 
   expect((await command(restore)).out.join()).toContain("will be public: anybody");
   const closed = await command([...restore, "--app", "sealane/log"]);
   expect([closed.code, closed.out.join()]).toEqual([0, expect.not.stringContaining("public")]);
+});
+
+test("a backup that closes a public service says that the others are still open", async () => {
+  const dir = await temporaryDir();
+  const cluster = await startCluster({ nodes: 3, public: true, dir });
+  onTestFinished(() => cluster.stop());
+  const at = cluster.nodes.findIndex((node) => node.state().role !== "primary");
+  await cluster.nodes[at]?.stop();
+  const io = new FakeIo();
+  const ended = run(["start", "--data-dir", join(dir, `node${at}`), "--app", "sealane/log"], io);
+  onTestFinished(async () => {
+    io.signal("SIGTERM");
+    await ended;
+  });
+  const line = expect.stringMatching(/^access: +not closed yet/);
+  await expect.poll(() => io.out).toContainEqual(line);
+  await expect.poll(() => io.err.join()).toContain("the service is not closed yet");
+  const service = ["--url", cluster.urls[at] ?? "", "--service-cert", join(dir, "node0", "service.pem")];
+  const { out } = await command(["status", ...service, "--member-key", join(dir, "node0", "member0.private.pem")]);
+  expect(out).toContainEqual(line);
+  expect(io.out.join()).not.toMatch(/setting\.txt|Only programs/);
 });
 
 test("start names a project that has an earlier release than the command", async () => {

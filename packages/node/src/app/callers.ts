@@ -101,7 +101,7 @@ export const authenticated: Rule = () => true;
 /** Who may inspect an application without callers: nobody, or everyone in a public service. */
 export const ifPublic: Rule = () => false;
 
-/** Who may inspect a copy of the default application: its callers, or everyone in a public service. */
+/** Who may inspect a copy of `recordsApp`: its callers, or everyone in a public service. */
 export const callersUnlessPublic: Rule = () => true;
 
 const namedRoles = new WeakMap<object, readonly string[]>();

@@ -137,7 +137,7 @@ const app = defineApp({
   },
 });
 
-/** Unless the service is public, these endpoints need a caller, also in a copy of this application. */
+/** Unless the service is public, these endpoints need a caller, also in a copy. */
 export const recordsApp: typeof app = {
   ...app,
   // The ledger may switch on the gate of a log at any time.

@@ -29,7 +29,7 @@ export interface RunningNode {
    * refuse the node until members vote to trust it again. Replication continues.
    */
   readonly unendorsedHost: string | undefined;
-  /** @internal Set if strangers are let in. With `closing`, this node refuses them, but others may not. */
+  /** @internal Set if strangers get in. With `closing`, they may do so only at other nodes. */
   readonly access?: "public" | "closing" | undefined;
   /** Why the quote of an attested node may prove little, in sentences for its operator. */
   readonly quoteWarnings?: readonly string[];

@@ -81,12 +81,12 @@ export class Fitness {
     return !this.#hasStrangers || this.isPublic(latest);
   }
 
-  /** Whether this node has the gate of a log, which the ledger does not demand of the others yet. */
+  /** Whether this node has the gate of a log, which the ledger does not demand yet. */
   isClosing(state: Reader): boolean {
     return this.isLog(state) && recordedApp(state) !== LOG_APP;
   }
 
-  /** How strangers can use the service. Undefined if they cannot, or if a joiner does not know yet. */
+  /** How strangers can use the service. Undefined if they cannot, or while a joiner replays. */
   accessIn(latest: Reader): "public" | "closing" | undefined {
     if (!this.hasCaughtUp(latest)) return undefined;
     if (this.isClosing(latest)) return "closing";
