@@ -6,7 +6,8 @@ import { connect, open } from "@sealane/embedded";
 import { apiKey, type NodeEvent, recordsApp, startNode } from "@sealane/node";
 import { logApp } from "@sealane/node/internal";
 import { expect, onTestFinished, test } from "vitest";
-import { NodeProcess, untilActive } from "../src/programs.js";
+import { ask } from "../src/ask.js";
+import { NodeProcess } from "../src/programs.js";
 import { dataOf, freeAddress, LISTEN, programsOf } from "./support.js";
 
 async function optionsFor(dataDir: string) {
@@ -53,5 +54,6 @@ test("a ledger that 0.5.0 has run with an application is refused, and keeps work
   await expect(startNode({ ...options, app: logApp })).rejects.toMatchObject({ code: "other-app" });
   const node = await startNode({ ...options, app: { ...recordsApp, name: "log", authenticate: [apiKey()] } });
   onTestFinished(() => node.stop());
-  await untilActive(node);
+  await expect.poll(() => node.state()).toMatchObject({ phase: "active", role: "primary" });
+  expect((await ask(node, "GET", "/records")).status).toBe(401);
 });
