@@ -140,7 +140,8 @@ test("restores a service up to a transaction, and says before what is lost", asy
   expect(await command(["get", "regretted-1", ...now])).toMatchObject({ code: 1 });
   expect(await command(["append", "--prefix", "new", ...now], "{}\n")).toMatchObject({ code: 0 });
   // The old certificate still verifies what it proved before.
-  expect(await command(["verify", join(dir, "receipt.json"), ...service])).toMatchObject({ code: 0 });
+  const old = await command(["verify", join(dir, "receipt.json"), ...service, "--json"]);
+  expect(JSON.parse(old.out[0] ?? "")).toMatchObject({ result: "limited", standing: "current" });
   io.signal("SIGTERM");
   expect(await ended).toBe(0);
   const verified = await command(["ledger", "verify", restored, "--service-cert", join(restored, "service.pem")]);

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import { fieldsOf } from "@sealane/wire";
 import { expect, test } from "vitest";
 import { commit, contentAt } from "../src/ask.js";
-import { FIRST_RELEASE, untilActive } from "../src/programs.js";
+import { FIRST_RELEASE, hasEmbedded, untilActive } from "../src/programs.js";
 import { clientOf, dataOf, expectWhole, LISTEN, RELEASES, serviceIn, TODAY } from "./support.js";
 import { HERE } from "./today.js";
 
@@ -15,6 +15,11 @@ test.each(RELEASES)(
     const { dir, report } = await dataOf(release);
     for (const { args, lines } of report.records.printed) {
       const here = args.map((arg) => (arg.startsWith("records/") ? join(dir, arg) : arg));
+      // Before 0.4.0, a node did not note its archive. So its owner must say where its ledger starts.
+      if (!hasEmbedded(release) && args[1] === "verify" && args[2] === "records/node2") {
+        await expect(HERE.run(...here)).rejects.toThrow(`--starts-at ${lines[0].firstSeqno}`);
+        here.push("--starts-at", `${lines[0].firstSeqno}`);
+      }
       expect(await HERE.json(...here), args.join(" ")).toEqual(lines);
     }
     const first = join(dir, "records/node0");

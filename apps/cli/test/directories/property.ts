@@ -115,7 +115,7 @@ const WRITERS: Readonly<Record<string, Writer>> = {
   dev: {
     targets: ["."],
     run: ({ target }) =>
-      startCluster({ ...QUICK, nodes: 1, dir: target }).then(
+      startCluster({ ...QUICK, node: undefined, api: undefined, nodes: 1, dir: target }).then(
         (cluster) => cluster.stop().then(() => ({ code: 0, err: "" })),
         (error: unknown) => {
           if (error instanceof NodeError) return { code: 1, err: error.message };

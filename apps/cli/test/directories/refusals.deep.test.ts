@@ -165,7 +165,9 @@ describe("a node", () => {
     const at = await copies("node", "other");
     await rename(at("node"), at("node0"));
     await rename(at("other"), at("node1"));
-    const cluster = startCluster({ ...QUICK, nodes: 2, dir: at() }).then(({ stop }) => stop());
+    const cluster = startCluster({ ...QUICK, node: undefined, api: undefined, nodes: 2, dir: at() }).then(({ stop }) =>
+      stop(),
+    );
     await expect(cluster).rejects.toMatchObject({ code: "data-dir-damaged" });
   });
 });
