@@ -14,8 +14,7 @@ x-node: &node
     test: [CMD, node, -e, "fetch('http://127.0.0.1:9464/ready').then(({ ok }) => process.exit(+!ok))"]
     interval: 5s
 
-x-settings: &settings
-  # A new service is closed anyway. This also closes a folder that you bring.
+x-settings: &settings # A new service is closed anyway. This also closes a folder that you bring.
   SEALANE_APP: sealane/log
   SEALANE_DATA_DIR: /data/ledger
   SEALANE_API: 0.0.0.0:8001

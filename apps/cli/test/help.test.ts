@@ -12,4 +12,3 @@ test("sealane --help begins with the dozen commands of a first week", async () =
   const used = page.match(/(?<=(?:^|; |do )sealane )[a-z]+/gm);
   expect(names.split(" ")).toEqual(expect.arrayContaining(used));
 });
-

@@ -63,7 +63,9 @@ test("a whole text is a prefix of longer ones in JSON, and bytes may be typed as
 test("version 1 is refused for bytes that it would show as other ones", () => {
   const { service, change } = shop();
   change((tx) => tx.map(orders(rawBytes)).put(utf8("07"), 1));
-  expect(["07", "zz"].map((key) => service.get(`/orders/history?proof=true&proofVersion=1&key=${key}`).status)).toEqual([400, 200]);
+  expect(["07", "zz"].map((key) => service.get(`/orders/history?proof=true&proofVersion=1&key=${key}`).status)).toEqual(
+    [400, 200],
+  );
 });
 
 test("a key in today's form is not absent at a time when it had another one", async () => {
