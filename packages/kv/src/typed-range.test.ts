@@ -45,7 +45,7 @@ test("a codec of one's own may say that it keeps the order", () => {
   expect(keysOf(filled(own, NUMBERS).entries({ gt: 250 }))).toEqual(NUMBERS.slice(250));
 });
 
-test("a range over a tuple is right or refused", () => {
+test("a range over a tuple is right or refused", async () => {
   const values = [1, 2, 255, 256, 257];
   const keys = values.flatMap((first) => values.map((second) => [first, second]));
   const maps = [u64, integer].flatMap((a) => [u64, integer].map((b) => filled(tuple(a, b), keys)));
@@ -53,7 +53,7 @@ test("a range over a tuple is right or refused", () => {
   const fields = { gt: parts, lte: parts, prefix: parts, reverse: fc.boolean(), limit: fc.nat(6) };
   const compare = (key, bound) => bound.map((part, at) => key[at] - part).find(Boolean) ?? 0;
   let answered = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record(fields, { requiredKeys: [] }), (range) => {
       const { gt, lte, prefix = [], reverse, limit } = range;
       const fit = keys.filter(

@@ -13,11 +13,11 @@ test("a JSON value is written as JSON.stringify writes it, also beside a bigint"
   );
 });
 
-test("each number and each long bigint returns as it was written", () => {
+test("each number and each long bigint returns as it was written", async () => {
   const long = fc.bigInt({ min: 2n ** 53n, max: 2n ** 80n });
   const numbers = fc.oneof(fc.double({ noNaN: true, noDefaultInfinity: true }), long, long.map(Number));
   const examples = [[1234567890123456800n], [2 ** 53], [-1e20]];
-  fc.assert(
+  await fc.assert(
     fc.property(numbers, (number) => void expect(parseJsonNumbers(writeJson([number]), exactNumber)).toEqual([number])),
     { examples },
   );
