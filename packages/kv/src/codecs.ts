@@ -5,6 +5,7 @@
 import { fromUtf8, utf8 } from "@sealane/wire";
 import { exactNumber, onlyNumber, parseJsonNumbers } from "@sealane/wire/api";
 import { Reader, Writer } from "@sealane/wire/codec";
+import { checkOptions } from "@sealane/wire/internal";
 import { KvError } from "./errors.js";
 import { withForm } from "./forms.js";
 import { canonicalExactJson, canonicalJson } from "./json.js";
@@ -72,6 +73,7 @@ export const u64: Codec<number> = withForm<Codec<number>>("u64", {
  * const ports = map("ports", { key: utf8Text, value: json((value) => z.array(z.string()).parse(value)) });
  */
 export function json<T>(parse: (value: unknown) => T, options: { readonly numbers?: "exact" } = {}): Codec<T> {
+  checkOptions("json", options, { numbers: ["exact"] });
   const [write, readNumber] =
     options.numbers === "exact" ? [canonicalExactJson, exactNumber] : [canonicalJson, onlyNumber];
   const codec: Codec<T> = {

@@ -15,6 +15,8 @@ const ROOT = join(import.meta.dirname, "../../..");
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 const load = (file: string) => import(/* @vite-ignore */ pathToFileURL(file).href);
 
+/** It serves as a name, and as the key of an event. */
+const TEXT = "acme/0000000001";
 const MANUAL = "{README.md,docs/*.md,docs/reference/*.md,{packages,examples}/*/README.md,examples/*/src/**/*.ts}";
 const manual = globSync(MANUAL, { cwd: ROOT, exclude: ["**/releases.md"] })
   .map(read)
@@ -45,7 +47,7 @@ const checker = program.getTypeChecker();
 function isOptions(parameter: ts.Symbol): boolean {
   const type = checker.getNonNullableType(checker.getTypeOfSymbol(parameter));
   const text = checker.typeToString(type);
-  if (/ErrorOptions/.test(text)) return false;
+  if (/ErrorOptions/.test(text) || checker.isArrayType(type) || type.getCallSignatures().length > 0) return false;
   return /Options|Definition|Settings/.test(text) || /^(options|definition|range|simulation)$/.test(parameter.name);
 }
 
@@ -53,7 +55,7 @@ function isOptions(parameter: ts.Symbol): boolean {
 function argumentsFor(signatures: readonly ts.Signature[]): unknown[][] {
   const dummyOf = (parameter: ts.Symbol): unknown => {
     if (isOptions(parameter)) return {};
-    return checker.getTypeOfSymbol(parameter).flags & ts.TypeFlags.Object ? {} : "name";
+    return checker.getTypeOfSymbol(parameter).flags & ts.TypeFlags.Object ? {} : TEXT;
   };
   const lists = signatures.flatMap(({ parameters }) =>
     parameters.flatMap((parameter, at) =>
@@ -109,7 +111,7 @@ addMethods("ledger", ofLedger, ledger);
 addMethods("log", resultOf(ofLedger.getProperty("log")), ledger.log("acme"));
 
 const { map, Store, utf8Text } = await load(join(ROOT, "packages/kv/dist/index.js"));
-const ships = map("ships", { key: utf8Text, value: utf8Text, indexes: { name: { key: utf8Text, of: String } } });
+const ships = map("ships", { key: utf8Text, value: utf8Text, indexes: { [TEXT]: { key: utf8Text, of: String } } });
 const tx = new Store([ships]).begin();
 calls.push(["entries of bytes", () => tx.entries("ships", { noSuchOption: true })]);
 addMethods("a typed map", checker.getDeclaredTypeOfSymbol(exported.get("@sealane/kv TypedMap")), tx.map(ships));
