@@ -162,8 +162,14 @@ export async function killAtRandom(seed: number, rounds: number, place?: string,
     const [code, signal] = await ended;
     expect(signal ?? code).toBe(signal === "SIGKILL" ? signal : 0);
     // A kill before the first checkpoint of the page file makes the next program build that again.
+    // On a busy machine, that takes long enough to tell its progress.
     expect(
-      (await stderr).join("").replace(/^.* builds pages\.cache, because it is missing.*\n(\(Use .*\n)?/gm, ""),
+      (await stderr)
+        .join("")
+        .replace(
+          /^.* (builds pages\.cache, because it is missing|% of its replay for pages\.cache).*\n(\(Use .*\n)?/gm,
+          "",
+        ),
     ).toBe("");
     if (code === 0) promised = Math.max(promised, own);
   }

@@ -233,5 +233,5 @@ test.each([
     [record(FIRST, old.quote(FIRST)), record(JOINER, machine.quote(JOINER))],
   ]);
   expect(await command(["ledger", "archive", dir, join(dir, "archive")])).toMatchObject({ code: 0 });
-  expect(await verify(dir)).toMatchObject(expected);
+  expect(await verify(dir, "--starts-at", "1000")).toMatchObject(expected);
 });

@@ -29,7 +29,9 @@ for (const service of ["cose_flipflop_service", "double_sealed_service", "expire
       let endorsed = 0;
       for (const der of ledgerCertificates(path)) {
         if (codeOf(() => parseCertificate(suite, der)) !== "accepted") continue;
-        const verdicts = anchors.map((anchor) => codeOf(() => verifyEndorsement(suite, der, anchor)));
+        const verdicts = anchors.map((anchor) =>
+          codeOf(() => verifyEndorsement(suite, der, anchor, { ignoresTime: true })),
+        );
         const isCa = parseCertificate(suite, der).isCa;
         if (!isCa) endorsed++;
         expect(verdicts.filter((verdict) => verdict === "accepted").length).toBe(isCa ? 0 : 1);

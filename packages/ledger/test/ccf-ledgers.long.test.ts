@@ -53,7 +53,7 @@ describe.each(CCF_LEDGERS)("outside data: %s", (name) => {
     for await (const { bytes } of entriesFrom(source, 1)) {
       const { entryType, view, seqno, flags, writeSet, claimsDigest } = decodeEntry(suite, secrets, bytes);
       if (entryType !== 4 || claimsDigest === undefined) continue;
-      const again = encodeEntry(suite, secrets, { view, seqno, flags, writeSet, claimsDigest });
+      const again = encodeEntry(suite, secrets, { view, seqno, flags, writeSet, claimsDigest, sealing: 1 });
       expect(equalBytes(again, bytes)).toBe(true);
       compared++;
     }

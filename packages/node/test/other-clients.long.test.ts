@@ -44,7 +44,12 @@ const SHOP = { app: shop, users: { ada: { apiKey: "key-of-ada", roles: [] } } };
 
 /** @returns the file of the service certificate, and the URL of a backup. */
 async function backupOf(options: ClusterOptions): Promise<[string, string]> {
-  const cluster = await startCluster({ ...options, nodes: 2, electionTimeoutMs: 30_000 });
+  const cluster = await startCluster({
+    public: options.app === undefined,
+    ...options,
+    nodes: 2,
+    electionTimeoutMs: 30_000,
+  });
   onTestFinished(() => cluster.stop());
   const file = join(await temporaryDir(), "service.pem");
   await writeFile(file, cluster.serviceCertificate);

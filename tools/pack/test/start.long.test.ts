@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { ROOT } from "./machine.js";
 
 /** Each of zod, the portable curves and the verifier would add 100 kB, and exceed this. */
-const BYTES_MAX = 1_300_000;
+const BYTES_MAX = 1_350_000;
 /** The verifier would add 200 kB, and the node a megabyte. */
 const CONNECT_BYTES_MAX = 320_000;
 

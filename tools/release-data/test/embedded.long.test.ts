@@ -165,7 +165,8 @@ describe.each(RELEASES.filter(hasEmbedded))("the embedded ledger of %s", (releas
     await command.run("restore", "backup", "--key", "ledger/recovery-key.pem", "--data-dir", "second");
     await openWhole(at("second"), report, {});
     const [{ token }] = JSON.parse(await readFile(at("gathered.json"), "utf8")).timestamps;
-    await command.run("proof", "get", "line-2", "--data-dir", "second", "--out", "again.json");
+    const proving = command.run("proof", "get", "line-2", "--data-dir", "second", "--out", "again.json");
+    await expect(proving).rejects.toThrow(/the proof is written, but it has limits.*recovered or restored/s);
     expect(JSON.parse(await readFile(at("again.json"), "utf8")).timestamps).toMatchObject([{ token }]);
   });
 });

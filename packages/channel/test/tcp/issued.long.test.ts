@@ -36,7 +36,7 @@ function issue(options: string, authority = "ca"): void {
 /** The listener is the judge of the certificate, and the dialler must read it as its own. */
 async function meet(authority = "ca", peer?: string) {
   const credentials = { key: PEMS.server, certificate: PEMS.server, authority: file(`${authority}.crt`) };
-  const { port, accepted, events } = await startListener({ credentials, peer });
+  const { port, accepted, events } = await startListener({ credentials, ...(peer && { peer }) });
   const dialled = dial(port, {
     credentials: { key: file("a.key"), certificate: file("a.crt"), authority: PEMS.server },
   });
