@@ -56,7 +56,7 @@ test.skipIf(process.platform === "win32")(
     let trusted = await typed(trust);
     while (trusted.err.includes("asks to join")) trusted = await typed(trust); // Its request may still be under way.
     expect(trusted).toMatchObject({ code: 0, out: [expect.stringMatching(/^accepted in /)], err: "" });
-    await expect.poll(() => asked.at(-1)).toMatch(/takes part/);
+    await expect.poll(() => asked.slice(-2).join("\n")).toMatch(/takes part.*\nThe service is public/);
   },
 );
 

@@ -15,7 +15,8 @@ test.each(RELEASES)(
     const { dir, report } = await dataOf(release);
     for (const { args, lines } of report.records.printed) {
       const here = args.map((arg) => (arg.startsWith("records/") ? join(dir, arg) : arg));
-      // Before 0.4.0, a node did not note its archive. So its owner must say where its ledger starts.
+      // Before 0.4.0, a node did not note its archive. So its owner must say where its ledger
+      // starts.
       if (!hasEmbedded(release) && args[1] === "verify" && args[2] === "records/node2") {
         await expect(HERE.run(...here)).rejects.toThrow(`--starts-at ${lines[0].firstSeqno}`);
         here.push("--starts-at", `${lines[0].firstSeqno}`);

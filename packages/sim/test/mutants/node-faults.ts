@@ -99,8 +99,8 @@ export const NODE_FAULTS: readonly Fault[] = [
     "wait for nothing",
     "the core is told that everything is durable at once",
     "log/replicated-log",
-    '      case "persist":\n',
-    '      case "persist":\n        this.replica.handle({ type: "persisted", token: output.token }, nowMs);\n',
+    '      case "persist": {\n',
+    '      case "persist": {\n        this.replica.handle({ type: "persisted", token: output.token }, nowMs);\n',
   ),
   fault(
     "forget the vote",
